@@ -279,8 +279,9 @@ export {
   overloadedBy,
   timeAt,
 } from './traffic/fallbacks.js'
+export { type Latencies, latenciesAt } from './traffic/headroom.js'
 export { copiesCache, dividesKeys, hashesKeys, keepsKeys, routesByShard } from './traffic/key-use.js'
-export { measuredStrains, ORDINARY_WORK, type Strain, stallsOlderThan, unseenStalls } from './traffic/long-work.js'
+export { stallsOlderThan } from './traffic/long-work.js'
 export { uncalledDependencies } from './traffic/needed-calls.js'
 export { arrivalCycle, hasSlowPhases, LONGEST_CYCLE } from './traffic/phases.js'
 export { namedPolicy, policyTraits, retryRule } from './traffic/policy-traits.js'
@@ -319,4 +320,5 @@ export {
   withoutNeedlessRequests,
 } from './traffic/time-only.js'
 export { callsThatTimeCannotCount, servicesReached } from './traffic/uncounted-calls.js'
+export { measuredStrains, ORDINARY_WORK, type Strain, unseenStalls } from './traffic/unseen-stalls.js'
 export { attemptTimes } from './traffic/usual-times.js'

@@ -1,11 +1,11 @@
 import { detectorFor } from '../../algorithms/detectors/index.js'
-import { SECOND } from '../../base/units/index.js'
 import { isAbout, withMetric } from '../../results/index.js'
 import { type Breach, breaches } from '../assumptions/index.js'
 import type { SampledTraffic, Scenario, Service } from '../scenario.js'
 import { findOwnPolicy } from '../services/own-modules.js'
 import { followsReplication } from '../services/replication.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
+import { ejectionsOf } from './after-timeouts.js'
 import { unsampledAutoscalers } from './autoscaled-load.js'
 import { unsampledBreakers } from './breakers.js'
 import { whyPhasesUnsampled } from './phases.js'
@@ -89,16 +89,11 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
   return [...refused, ...unsampledAutoscalers(scenario), ...unsampledBreakers(scenario), ...unsampledSlas(scenario)]
 }
 
-type Ejections = { readonly baseEjection?: number; readonly maxEjection?: number } | undefined
-
-const ejectionsOf = ({ balancer }: Service): Ejections =>
-  balancer === null || 'policy' in balancer.config ? undefined : (balancer.config.config['outliers'] as Ejections)
-
-/** The longest ejection of an outlier over the first; 1 without outlier detection. Envoy and gRPC have equal defaults. */
+/** The longest ejection of an outlier over the first; 1 without outlier detection. */
 export function growthOfEjections(service: Service): number {
   const ejections = ejectionsOf(service)
-  if (!ejections) return 1
-  const { baseEjection = 30 * SECOND, maxEjection = 300 * SECOND } = ejections
+  if (ejections === null) return 1
+  const { baseEjection, maxEjection } = ejections
   return baseEjection === 0 ? 1 : Math.max(1, maxEjection / baseEjection)
 }
 
@@ -109,7 +104,7 @@ function learnsFromHeartbeats({ balancer }: Service): boolean {
 
 /** Whether the balancer of a service judges its members by a long past. */
 export const hasLongMemory = (service: Service): boolean =>
-  Boolean(ejectionsOf(service)) || learnsFromHeartbeats(service)
+  ejectionsOf(service) !== null || learnsFromHeartbeats(service)
 
 /**
  * Whether a sample can decide what all requests would. It leaves open what a balancer remembers for long,

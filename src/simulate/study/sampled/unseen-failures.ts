@@ -8,12 +8,14 @@ import {
   concurrencyOf,
   hasSlowPhases,
   highestUtilization,
+  type Latencies,
+  latenciesAt,
   measuredStrains,
   type Scenario,
   type Strain,
   unseenStalls,
 } from '../../../scenario/index.js'
-import { boundCalmShare } from '../unseen/index.js'
+import { boundCalmShare, remembered } from '../unseen/index.js'
 import { countsIn, type RequestGroup } from './counting.js'
 import { lengthOfWindows } from './draws.js'
 import type { Strata } from './strata.js'
@@ -71,8 +73,14 @@ function requestsInOverloadingPhase(scenario: Scenario): number {
   return mayOverload ? Math.max(...sizes) : 0
 }
 
+/** The draws of a state only grow, so their number tells whether a share still holds. */
+const knownStalls = remembered<number, StateStratum>()
+
 /** The share of the requests of a state that meet a stall which its windows are too short to show. */
-export function shareInUnseenStalls(strata: Strata, state: StateStratum, harm: 'failure' | 'delay'): number {
+export const shareInUnseenStalls = (strata: Strata, state: StateStratum, harm: 'failure' | 'delay'): number =>
+  knownStalls(state, `${harm} ${state.draws.length}`, () => findUnseenStalls(strata, state, harm))
+
+function findUnseenStalls(strata: Strata, state: StateStratum, harm: 'failure' | 'delay'): number {
   const { scenario } = strata.plan
   const load = Math.max(...strata.clients.map((w, i) => state.rates[i] / scenario.workloads[w].rate || 0))
   const length = sum(state.draws.map(draw => draw.length))
@@ -83,7 +91,9 @@ export function shareInUnseenStalls(strata: Strata, state: StateStratum, harm: '
     const scaled = busy[s].map((slots, m) => (slots * service.concurrency) / concurrencyOf(service, m))
     return measuredStrains(scaled, usualSlots)
   }
-  return unseenStalls(scenario, { load, length, leadIn, strainsOf }, harm)
+  const parts = state.draws.map(({ counted }) => counted.parts)
+  const latenciesOf = (s: number): Latencies => ({ histogram: latenciesAt(scenario, s, parts), share: 1 })
+  return unseenStalls(scenario, { load, length, leadIn, strainsOf, latenciesOf }, harm)
 }
 
 /** Lengths within this share of each other count as equal. */

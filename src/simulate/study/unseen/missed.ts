@@ -110,14 +110,14 @@ export function boundUnseenCause({ trials, longRun, begun, ended, ...cause }: Ou
   return parts
 }
 
-/** Computes a value once for each plan and key. */
-export function remembered<T>(): (plan: Plan, key: string, compute: () => T) => T {
-  const known = new WeakMap<Plan, Map<string, T>>()
-  return (plan, key, compute) => {
-    const ofPlan = known.get(plan) ?? new Map<string, T>()
-    known.set(plan, ofPlan)
-    if (!ofPlan.has(key)) ofPlan.set(key, compute())
-    return ofPlan.get(key)!
+/** Computes a value once for each key and each plan, or other owner. */
+export function remembered<T, Owner extends object = Plan>(): (owner: Owner, key: string, compute: () => T) => T {
+  const known = new WeakMap<Owner, Map<string, T>>()
+  return (owner, key, compute) => {
+    const own = known.get(owner) ?? new Map<string, T>()
+    known.set(owner, own)
+    if (!own.has(key)) own.set(key, compute())
+    return own.get(key)!
   }
 }
 

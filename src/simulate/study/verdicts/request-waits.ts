@@ -86,8 +86,6 @@ function ofRequests(study: StudyTrials, w: number, { metric, level }: AskedMetri
     share: atWorstCount(study, time, draws => harmOf(time, draws)),
     isOfWork: time.isWork === true,
   }))
-  // A sample has the stalls in its own interval.
-  if (traffic !== undefined) return shares
   // Stalls also have rare classes of requests, and the backlog of a long one. The larger bound on the same draws counts.
   const stalls = unseenStallsOfRun(study, asked, metric === 'latency' ? 'long-delay' : 'failure')
   const ofWork = shares.filter(({ isOfWork }) => isOfWork)

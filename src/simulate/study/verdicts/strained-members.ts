@@ -5,6 +5,8 @@ import {
   connectedTo,
   hasSlowPhases,
   isProtocol,
+  type Latencies,
+  latenciesAt,
   measuredStrains,
   memberCountOf,
   peakRate,
@@ -16,62 +18,100 @@ import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
+import { changesInSample, workInSample } from '../sampled/index.js'
 import type { ServingState } from './member-disturbances.js'
 import { memberStatesOf } from './member-states.js'
 
-/** At this utilization the trials show that a slow member fails its requests, or that its balancer avoids it. */
+/** At this utilization a slow member fails its requests, or its balancer avoids it, or the slowdown soon ends. */
 const OVERLOADED = 1.5
 
-/** The share of time in the stalls of these services that trials with all requests may lack. */
-export const unseenStallsOfRun = (
+/** The part of a study whose stalls are in question, and the time for which it was simulated. */
+interface SimulatedPart {
+  readonly share: number
+  readonly length: number
+  readonly leadIn: number
+}
+
+/** The share of time in the stalls of these services that the trials may lack. In a sample, those of its changes count. */
+export function unseenStallsOfRun(
   study: StudyTrials,
   services: readonly number[],
   harm: 'failure' | 'long-delay',
-): number =>
-  Math.min(
-    1,
-    total(services, s => unseenStallsOfService(study, s, harm)),
-  )
+): number {
+  const { plan, trials, sample } = study
+  const { traffic, horizon } = plan.scenario
+  if (traffic !== undefined && sample === undefined) return 0
+  const part: SimulatedPart = sample
+    ? { ...changesInSample(sample.strata), leadIn: plan.sampling!.full.leadIn }
+    : { share: 1, length: trialCount(trials) * horizon, leadIn: horizon }
+  return part.share > 0
+    ? Math.min(
+        1,
+        total(services, s => unseenStallsOfService(study, part, s, harm)),
+      )
+    : 0
+}
 
 /**
  * No fault may count twice. The measured work shows the members that were away on average, so those are added again.
  * It also shows which were slow, so a slow state goes by the numbers of requests.
  */
-function unseenStallsOfService(study: StudyTrials, s: number, harm: 'failure' | 'long-delay'): number {
-  const { plan, trials } = study
+function unseenStallsOfService(
+  study: StudyTrials,
+  part: SimulatedPart,
+  s: number,
+  harm: 'failure' | 'long-delay',
+): number {
+  const { plan, trials, sample } = study
   const { scenario } = plan
   const service = scenario.services[s]
   const count = memberCountOf(service)
   const load = lastingPeak(scenario)
   const measured = trialCount(trials) * scenario.horizon
-  const tallies = talliesOf(trials, s)
-  const busy = service.members.map((_, m) => total(tallies, ({ members }) => members[m].busy) / measured)
-  const sent = service.members.map((_, m) => total(tallies, ({ members }) => members[m].sent))
+  const tallies = sample ? workInSample(sample.strata, s) : talliesOf(trials, s).map(({ members }) => members)
+  const busy = service.members.map((_, m) => total(tallies, members => members[m]?.busy ?? 0) / measured)
+  const sent = service.members.map((_, m) => total(tallies, members => members[m]?.sent ?? 0))
   const shareOfPeak = Math.min(1, measuredLoad(study, s) / load)
   const { states } = memberStatesOf(plan, s)
   const meanAway = total(states, ({ share, away }) => share * away)
-  const meanSlowdown = total(states, ({ share, slowdown }) => share * slowdown)
-  const utilization = sum(busy) / (count * service.concurrency * meanSlowdown)
+  const utilization = sum(busy) / (count * service.concurrency * total(states, one => one.share * one.slowdown))
+  const mostBusy = busy.reduce((a, b) => Math.max(a, b), 0)
+  const histogram = latenciesAt(
+    scenario,
+    s,
+    trials.map(({ workloads }) => workloads),
+  )
 
   const strainsIn = ({ away, slowdown }: ServingState, usualSlots: number): Strain[] => {
     const withAway = (usual: Strain): Strain => {
       const remaining = Math.min(count, usual.serving + meanAway) - away
       return { ...usual, serving: Math.max(1, Math.min(usual.serving, remaining)) }
     }
-    if (slowdown === 1 || slowdown * utilization >= OVERLOADED)
-      return measuredStrains(busy, usualSlots * shareOfPeak).map(withAway)
+    if (slowdown === 1) return measuredStrains(busy, usualSlots * shareOfPeak).map(withAway)
     // The slow members may be those that get the most requests.
-    return measuredStrains(sent, 0)
-      .map(({ share, serving }) => ({ share: share * Math.max(1, count / serving), serving, slowdown }))
-      .map(withAway)
+    const ofSlow = ({ share, serving }: Strain): Strain => ({
+      share: share * Math.max(1, count / serving),
+      serving,
+      slowdown,
+      // A request that begins in an overload still takes longer. Its backlog meets the member's mean load.
+      ...(slowdown * utilization >= OVERLOADED && {
+        meanSlowdown: Math.max(1, (mostBusy * serving) / (usualSlots * shareOfPeak) || 1),
+      }),
+    })
+    return measuredStrains(sent, 0).map(ofSlow).map(withAway)
   }
   return total(states, state => {
-    // The trials have met the requests of the mean load, so they count as shorter ones at the peak.
-    const length = (state.share * measured) / load
-    const strainsOf = (_: number, usualSlots: number): Strain[] => strainsIn(state, usualSlots)
-    return (
-      state.share * unseenStalls(scenario, { load, length, leadIn: scenario.horizon, services: [s], strainsOf }, harm)
-    )
+    const share = Math.min(state.share, part.share)
+    const simulated = {
+      load,
+      // The trials have met the requests of the mean load, so they count as shorter ones at the peak.
+      length: (share / part.share) * (part.length / load),
+      leadIn: part.leadIn,
+      services: [s],
+      strainsOf: (_: number, usualSlots: number): Strain[] => strainsIn(state, usualSlots),
+      latenciesOf: (): Latencies => ({ histogram, share }),
+    }
+    return share * unseenStalls(scenario, simulated, harm)
   })
 }
 
