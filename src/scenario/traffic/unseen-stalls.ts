@@ -149,16 +149,23 @@ function unseenStallsOf(holder: Holder, simulated: Simulated, harm: Harm): numbe
     return expected <= SEEN ? 0 : survivalQuantile(work.length, SEEN / expected) / work.speed
   }
   // A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall.
-  const rateOfStalls = (ageOf: (work: Work) => number): number =>
+  const rateOfStalls = (ageOf: (work: Work) => number, works = holder.works): number =>
     load *
-    sum(holder.works.map(one => one.rate * survival(one.length, ageOf(one) * one.speed))) *
+    sum(works.map(one => one.rate * survival(one.length, ageOf(one) * one.speed))) *
     chanceOfStall(holder, load, ageOf, 1)
   const groups = exposedTo(holder, simulated, harm).map(one => ({ ...one, stalls: rateOfStalls(one.leastOf) }))
   const areSeen = sum(groups.map(({ share, stalls }) => share * stalls)) * length >= SEEN
-  const seen = new Map(holder.works.map(work => [work, areSeen ? Math.min(leadIn, seenUpTo(work)) : 0]))
+  const coveredUpTo = (work: Work): number => {
+    const met = Math.min(leadIn, seenUpTo(work))
+    // An overload has made many usual draws harmful, so the interval over the trials covers those.
+    return met > 0 && holder.lasting < 1 ? Math.max(met, longestUsual(work, holder)) : met
+  }
+  const seen = new Map(holder.works.map(work => [work, areSeen ? coveredUpTo(work) : 0]))
   const shares = groups.map(({ share, used, limit, leastOf, stalls }) => {
     const ageOf = (work: Work): number => Math.max(leastOf(work), seen.get(work)!)
-    const stalled = chanceOfStall(holder, load, ageOf) + used * holder.share * rateOfStalls(ageOf)
+    // Where the simulations have met harmful stalls of some work, they lack only the further length of longer ones.
+    const unmet = holder.works.filter(work => seen.get(work)! <= leastOf(work))
+    const stalled = chanceOfStall(holder, load, ageOf) + used * holder.share * rateOfStalls(ageOf, unmet)
     return share * Math.min(1, withBacklog(holder, load, stalled, stalls, limit))
   })
   return Math.min(1, sum(shares) + sum(holder.works.map(work => unseenExclusions(work, simulated))))
