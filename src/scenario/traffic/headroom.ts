@@ -33,7 +33,7 @@ const STEPS = [1, 7 / 8, 3 / 4, 5 / 8, 1 / 2, 3 / 8, 1 / 4, 1 / 8, 1 / 16, 1 / 6
  * It is not known in which state the highest latencies occur, so each state gets them.
  *
  * @param limit the delay from which a request fails
- * @param timeout an answer that took longer came from a retry, which had its time anew
+ * @param timeout an answer that took longer came from a retry, which had a timeout of its own
  */
 export function usedTimes({ histogram, share }: Latencies, limit: number, timeout: number): UsedTime[] {
   const all = countUpTo(histogram, Math.floor(Math.min(timeout, histogram.max)))
