@@ -320,5 +320,6 @@ export {
   withoutNeedlessRequests,
 } from './traffic/time-only.js'
 export { callsThatTimeCannotCount, servicesReached } from './traffic/uncounted-calls.js'
-export { measuredStrains, ORDINARY_WORK, type Strain, unseenStalls } from './traffic/unseen-stalls.js'
+export { unseenCollapses } from './traffic/unseen-collapses.js'
+export { measuredStrains, ORDINARY_WORK, type Simulated, type Strain, unseenStalls } from './traffic/unseen-stalls.js'
 export { attemptTimes } from './traffic/usual-times.js'

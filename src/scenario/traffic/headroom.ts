@@ -1,23 +1,72 @@
 /** A request that already waits, as after a pause or at a busy member, fails by a stall that is shorter than its timeout. */
-import { countUpTo, emptyHistogram, type Histogram, mergeHistogram } from '../../base/statistics/index.js'
+import { pow } from '../../base/numerics/index.js'
+import {
+  countUpTo,
+  emptyHistogram,
+  type Histogram,
+  histogramQuantile,
+  mergeHistogram,
+} from '../../base/statistics/index.js'
 import type { Scenario } from '../scenario.js'
+
+/** Simulations can be trusted to have met an event of which they expect so many. */
+export const SEEN = 10
+
+/** They lack an event of which they expect so many with a chance of e⁻⁴, which is 2%. */
+export const MOST_MISSED = 4
 
 /** The measured latencies of a service, and the share of them that belongs to the state in question. */
 export interface Latencies {
   readonly histogram: Histogram
   readonly share: number
+  /** How often requests may time out in as many simulations, beyond what these have shown. */
+  readonly missedTimeouts: number
 }
 
-/** @param simulations each has the latencies of all workloads */
+/** What one simulation has counted of a workload. */
+interface Answers {
+  readonly latency: Histogram
+  readonly errors: readonly { readonly kind: string }[]
+}
+
+/** The highest of many latencies varies by about a tenth between runs. */
+const MARGIN_ON_HIGHEST = 1.25
+
+/**
+ * The tail of a queue's waits is exponential, whatever makes it grow. If one of n latencies exceeds the median by x, then
+ * n^(1 − t / x) of them exceed it by t. An answer after the timeout came from a retry, and is left out.
+ */
+function extrapolatedTimeouts(histogram: Histogram, timeout: number): number {
+  const count = countUpTo(histogram, Math.floor(Math.min(timeout, histogram.max)))
+  if (count === 0) return 0
+  const [median, highest] = [count / 2, count - 0.5].map(rank => histogramQuantile(histogram, rank / histogram.count))
+  return highest > median ? pow(count, 1 - (timeout - median) / (MARGIN_ON_HIGHEST * (highest - median))) : 0
+}
+
+/** Timeouts that come from a queue have answers just before them. Those of a lost message or a dead member have none. */
+function queueReaches(timeout: number, { latency, errors }: Answers): boolean {
+  const timesOut = latency.max >= timeout || errors.some(({ kind }) => kind === 'timeout' || kind === 'expired')
+  return timesOut && countUpTo(latency, Math.floor(timeout)) > countUpTo(latency, Math.floor((7 / 8) * timeout))
+}
+
+/** @param simulations each has the answers of all workloads */
 export function latenciesAt(
   { workloads }: Scenario,
   s: number,
-  simulations: readonly (readonly { readonly latency: Histogram }[])[],
-): Histogram {
-  const all = emptyHistogram()
-  for (const [w, { service }] of workloads.entries())
-    if (service === s) for (const parts of simulations) mergeHistogram(all, parts[w].latency)
-  return all
+  simulations: readonly (readonly Answers[])[],
+): Latencies {
+  const histogram = emptyHistogram()
+  let missed = 0
+  for (const [w, workload] of workloads.entries()) {
+    if (workload.service !== s) continue
+    const own = emptyHistogram()
+    for (const parts of simulations) mergeHistogram(own, parts[w].latency)
+    mergeHistogram(histogram, own)
+    const timeout = Math.min(workload.timeout, workload.deadline ?? Infinity)
+    const reaching = simulations.filter(parts => queueReaches(timeout, parts[w])).length
+    if (reaching < Math.min(SEEN, simulations.length)) missed += extrapolatedTimeouts(own, timeout)
+  }
+  return { histogram, share: 1, missedTimeouts: Math.min(MOST_MISSED, missed) }
 }
 
 /** So many of the requests have used up to `used` of their time. */

@@ -10,7 +10,7 @@ import { type Distribution, equilibriumSurvival, mean } from '../../base/distrib
 import { gammaP, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import type { Scenario, Workload } from '../scenario.js'
-import { exclusionOf, type Repeat, repeatsOf } from './after-timeouts.js'
+import { type Repeat, repeatsOf } from './after-timeouts.js'
 import { BUSY_SHARE, longestRequest, peakFactor } from './retries.js'
 import { countServing, usableSlots } from './slots.js'
 
@@ -25,7 +25,6 @@ export interface Work {
   readonly most: number
   /** Only for a class: what follows if it times out. */
   readonly repeats?: readonly Repeat[]
-  readonly exclusion?: { readonly after: number; readonly length: number }
   /** The attempts of one request that it stands for. They can hold as many slots at once. */
   readonly inRow?: number
 }
@@ -51,8 +50,7 @@ function worksOf(scenario: Scenario, workload: Workload, rate: number, most: num
   const speed = members.reduce((least, n) => Math.min(least, scenario.nodes[n].speed), 1)
   const step = (length: Distribution, share = 1): Work => ({ rate: rate * share, length, speed, most })
   const repeats = repeatsOf(workload, scenario.services[workload.service])
-  const exclusion = { after: workload.timeout, length: exclusionOf(workload, scenario.services[workload.service]) }
-  const ofClasses = classes.map(one => ({ ...step(one.serviceTime ?? serviceTime, one.share), repeats, exclusion }))
+  const ofClasses = classes.map(one => ({ ...step(one.serviceTime ?? serviceTime, one.share), repeats }))
   const ofMembers = [...new Set(work.flatMap(length => length ?? []))]
   const awaited = [
     ...(calls?.blocking ? calls.stages.flat() : []),

@@ -48,6 +48,19 @@ function pressuresIn({ workloads }: Scenario, peak: (workload: Workload) => numb
   return pressureOf
 }
 
+/** The shortest time after which a request to service `s`, or one that has caused it, is sent again. */
+export function patienceAt(scenario: Scenario, s: number): number {
+  const asking = scenario.workloads.filter(({ service }) => service === s)
+  return Math.min(...asking.map(pressuresIn(scenario, () => 1)).map(({ timeout }) => timeout))
+}
+
+/** Whether the requests to service `s` can have more than one attempt, by their own rules or those of a caller. */
+export const getsRepeats = (scenario: Scenario, s: number): boolean =>
+  scenario.workloads
+    .filter(({ service }) => service === s)
+    .map(pressuresIn(scenario, () => 1))
+    .some(({ factor }) => factor > 1)
+
 /** Heuristics. The margin is for the network and the queues of called services, which the time in a slot leaves out. */
 const RETRIED_LOAD = { margin: 1.25, most: 0.99 }
 

@@ -2,11 +2,8 @@
 import { survival, survivalQuantile } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import type { Scenario } from '../scenario.js'
-import { type Latencies, type UsedTime, usedTimes } from './headroom.js'
+import { type Latencies, SEEN, type UsedTime, usedTimes } from './headroom.js'
 import { chanceOfStall, type Holder, holdersIn, slotsHeld, type Work } from './long-work.js'
-
-/** A simulation can be trusted to have met requests of which it expects so many. */
-const SEEN = 10
 
 /** How some members of a service fare. */
 export interface Strain {
@@ -64,7 +61,7 @@ const underStrain = (holder: Holder, { serving, slowdown, meanSlowdown = slowdow
 })
 
 /** Simulations of a steady load. */
-interface Simulated {
+export interface Simulated {
   /** The rate of their requests over the mean rate. */
   readonly load: number
   readonly length: number
@@ -137,23 +134,36 @@ function exposedTo(holder: Holder, { load, latenciesOf }: Simulated, harm: Harm)
   }))
 }
 
-/**
- * A member at which a request waits for the time w has been busy for w / (1 − ρ) on average, as long as it will stay so.
- * A stall anywhere in that time delays the request. So for such a request each stall counts as if it were longer by w.
- */
-function unseenStallsOf(holder: Holder, simulated: Simulated, harm: Harm): number {
+/** The stalls that harm one group of requests. */
+interface Stalls extends Exposed {
+  /** Their number in a microsecond. */
+  readonly stalls: number
+  /** The simulations have met such stalls up to this length. */
+  readonly ageOf: (work: Work) => number
+}
+
+/** A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall. */
+export const rateOfStalls = (
+  holder: Holder,
+  load: number,
+  ageOf: (work: Work) => number,
+  works = holder.works,
+): number =>
+  load *
+  sum(works.map(one => one.rate * survival(one.length, ageOf(one) * one.speed))) *
+  chanceOfStall(holder, load, ageOf, 1)
+
+export function stallsOf(holder: Holder, simulated: Simulated, harm: Harm): Stalls[] {
   const { load, length, leadIn } = simulated
   const seenUpTo = (work: Work): number => {
     const expected = load * work.rate * length
     // Of a class that is rare as a whole, even the shortest requests may be missing.
     return expected <= SEEN ? 0 : survivalQuantile(work.length, SEEN / expected) / work.speed
   }
-  // A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall.
-  const rateOfStalls = (ageOf: (work: Work) => number, works = holder.works): number =>
-    load *
-    sum(works.map(one => one.rate * survival(one.length, ageOf(one) * one.speed))) *
-    chanceOfStall(holder, load, ageOf, 1)
-  const groups = exposedTo(holder, simulated, harm).map(one => ({ ...one, stalls: rateOfStalls(one.leastOf) }))
+  const groups = exposedTo(holder, simulated, harm).map(one => ({
+    ...one,
+    stalls: rateOfStalls(holder, load, one.leastOf),
+  }))
   const areSeen = sum(groups.map(({ share, stalls }) => share * stalls)) * length >= SEEN
   const coveredUpTo = (work: Work): number => {
     const met = Math.min(leadIn, seenUpTo(work))
@@ -161,35 +171,39 @@ function unseenStallsOf(holder: Holder, simulated: Simulated, harm: Harm): numbe
     return met > 0 && holder.lasting < 1 ? Math.max(met, longestUsual(work, holder)) : met
   }
   const seen = new Map(holder.works.map(work => [work, areSeen ? coveredUpTo(work) : 0]))
-  const shares = groups.map(({ share, used, limit, leastOf, stalls }) => {
-    const ageOf = (work: Work): number => Math.max(leastOf(work), seen.get(work)!)
-    // Where the simulations have met harmful stalls of some work, they lack only the further length of longer ones.
-    const unmet = holder.works.filter(work => seen.get(work)! <= leastOf(work))
-    const stalled = chanceOfStall(holder, load, ageOf) + used * holder.share * rateOfStalls(ageOf, unmet)
-    return share * Math.min(1, withBacklog(holder, load, stalled, stalls, limit))
-  })
-  return Math.min(1, sum(shares) + sum(holder.works.map(work => unseenExclusions(work, simulated))))
+  return groups.map(one => ({ ...one, ageOf: work => Math.max(one.leastOf(work), seen.get(work)!) }))
 }
 
-/** A request of a class that times out twice may do so at every member, so that all of them are excluded. */
-function unseenExclusions({ rate, length, speed, exclusion }: Work, simulated: Simulated): number {
-  if (exclusion === undefined) return 0
-  const timesOut = survival(length, exclusion.after * speed)
-  const requests = simulated.load * rate * timesOut * timesOut
-  return requests * simulated.length < SEEN ? requests * exclusion.length : 0
+/**
+ * A member at which a request waits for the time w has been busy for w / (1 − ρ) on average, as long as it will stay so.
+ * A stall anywhere in that time delays the request. So for such a request each stall counts as if it were longer by w.
+ */
+function unseenStallsOf(holder: Holder, simulated: Simulated, harm: Harm): number {
+  const { load } = simulated
+  const shares = stallsOf(holder, simulated, harm).map(({ share, used, limit, leastOf, stalls, ageOf }) => {
+    // Where the simulations have met harmful stalls of some work, they lack only the further length of longer ones.
+    const unmet = holder.works.filter(work => ageOf(work) === leastOf(work))
+    const stalled = chanceOfStall(holder, load, ageOf) + used * holder.share * rateOfStalls(holder, load, ageOf, unmet)
+    return share * Math.min(1, withBacklog(holder, load, stalled, stalls, limit))
+  })
+  return sum(shares)
+}
+
+/** Adds up a share of time over the services in question, and over the strains of their members. */
+export function overStrains(scenario: Scenario, simulated: Simulated, shareAt: (holder: Holder) => number): number {
+  const { load, services, strainsOf } = simulated
+  const holders = holdersIn(scenario).filter(({ service }) => services?.includes(service) ?? true)
+  const shares = holders.flatMap(holder =>
+    strainsOf(holder.service, load * slotsHeld(holder)).map(
+      strain => strain.share * Math.min(1, shareAt(underStrain(holder, strain))),
+    ),
+  )
+  return Math.min(1, sum(shares))
 }
 
 /**
  * The share of time in stalls and their backlogs that simulations may lack, because they are too rare for them or longer
  * than their lead-in.
  */
-export function unseenStalls(scenario: Scenario, simulated: Simulated, harm: Harm): number {
-  const { load, services, strainsOf } = simulated
-  const holders = holdersIn(scenario).filter(({ service }) => services?.includes(service) ?? true)
-  const shares = holders.flatMap(holder =>
-    strainsOf(holder.service, load * slotsHeld(holder)).map(
-      strain => strain.share * unseenStallsOf(underStrain(holder, strain), simulated, harm),
-    ),
-  )
-  return Math.min(1, sum(shares))
-}
+export const unseenStalls = (scenario: Scenario, simulated: Simulated, harm: Harm): number =>
+  overStrains(scenario, simulated, holder => unseenStallsOf(holder, simulated, harm))

@@ -13,6 +13,7 @@ import {
   measuredStrains,
   type Scenario,
   type Strain,
+  unseenCollapses,
   unseenStalls,
 } from '../../../scenario/index.js'
 import { boundCalmShare, remembered } from '../unseen/index.js'
@@ -76,7 +77,7 @@ function requestsInOverloadingPhase(scenario: Scenario): number {
 /** The draws of a state only grow, so their number tells whether a share still holds. */
 const knownStalls = remembered<number, StateStratum>()
 
-/** The share of the requests of a state that meet a stall which its windows are too short to show. */
+/** The share of the requests of a state that meet a stall or a collapse which its windows are too short to show. */
 export const shareInUnseenStalls = (strata: Strata, state: StateStratum, harm: 'failure' | 'delay'): number =>
   knownStalls(state, `${harm} ${state.draws.length}`, () => findUnseenStalls(strata, state, harm))
 
@@ -92,8 +93,9 @@ function findUnseenStalls(strata: Strata, state: StateStratum, harm: 'failure' |
     return measuredStrains(scaled, usualSlots)
   }
   const parts = state.draws.map(({ counted }) => counted.parts)
-  const latenciesOf = (s: number): Latencies => ({ histogram: latenciesAt(scenario, s, parts), share: 1 })
-  return unseenStalls(scenario, { load, length, leadIn, strainsOf, latenciesOf }, harm)
+  const latenciesOf = (s: number): Latencies => latenciesAt(scenario, s, parts)
+  const simulated = { load, length, leadIn, strainsOf, latenciesOf }
+  return Math.min(1, unseenStalls(scenario, simulated, harm) + unseenCollapses(scenario, simulated))
 }
 
 /** Lengths within this share of each other count as equal. */

@@ -11,6 +11,8 @@ import {
   longestRequest,
   ORDINARY_WORK,
   serviceWithHours,
+  unseenCollapses,
+  unseenStalls,
 } from '../../../scenario/index.js'
 import { askedBy } from '../../../solve/model/outage-kinds/index.js'
 import { trialCount } from '../estimates/batch.js'
@@ -28,7 +30,7 @@ import {
   randomTimesOf,
 } from '../unseen/index.js'
 import type { AskedMetric } from './run-doubt.js'
-import { countRemainingMembers, unseenStallsOfRun } from './strained-members.js'
+import { countRemainingMembers, unseenInRun } from './strained-members.js'
 import { unluckyShare } from './unlucky-connections.js'
 import { unluckyShareOfShards } from './unlucky-shards.js'
 
@@ -49,6 +51,7 @@ export function findUnseenWaits(study: StudyTrials, target: AskedMetric): Unseen
   const counted = countedShare(scenario.services[serviceWithHours(scenario, target)])
   const all = [
     ...ofRequests(study, place, target),
+    ofCollapses(study, place),
     ...ofPlacements(study, place, target.level),
     ...ofShards(study, place, target.level),
   ]
@@ -87,10 +90,21 @@ function ofRequests(study: StudyTrials, w: number, { metric, level }: AskedMetri
     isOfWork: time.isWork === true,
   }))
   // Stalls also have rare classes of requests, and the backlog of a long one. The larger bound on the same draws counts.
-  const stalls = unseenStallsOfRun(study, asked, metric === 'latency' ? 'long-delay' : 'failure')
+  const stalls = unseenInRun(study, asked, simulated =>
+    unseenStalls(plan.scenario, simulated, metric === 'latency' ? 'long-delay' : 'failure'),
+  )
   const ofWork = shares.filter(({ isOfWork }) => isOfWork)
   const further = stalls - total(ofWork, ({ share }) => share)
   return further > 0 ? [...shares, { label: `the work of the requests of ${workloads[w].id}`, share: further }] : shares
+}
+
+function ofCollapses(study: StudyTrials, w: number): UnseenShare {
+  const { scenario } = study.plan
+  const { id, service } = scenario.workloads[w]
+  return {
+    label: `the latency of ${id}, where a timeout can exclude members or start a retry storm`,
+    share: unseenInRun(study, askedBy(scenario, service), simulated => unseenCollapses(scenario, simulated)),
+  }
 }
 
 function ofPlacements(study: StudyTrials, w: number, level: number): UnseenShare[] {

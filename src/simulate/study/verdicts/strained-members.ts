@@ -11,8 +11,8 @@ import {
   memberCountOf,
   peakRate,
   type Scenario,
+  type Simulated,
   type Strain,
-  unseenStalls,
 } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
@@ -32,12 +32,11 @@ interface SimulatedPart {
   readonly leadIn: number
 }
 
-/** The share of time in the stalls of these services that the trials may lack. In a sample, those of its changes count. */
-export function unseenStallsOfRun(
-  study: StudyTrials,
-  services: readonly number[],
-  harm: 'failure' | 'long-delay',
-): number {
+/** The share of time in some harm that simulations of one state may lack. */
+type Bound = (simulated: Simulated) => number
+
+/** Adds up a bound over the states of these services. In a sample, those of its changes count. */
+export function unseenInRun(study: StudyTrials, services: readonly number[], bound: Bound): number {
   const { plan, trials, sample } = study
   const { traffic, horizon } = plan.scenario
   if (traffic !== undefined && sample === undefined) return 0
@@ -47,7 +46,7 @@ export function unseenStallsOfRun(
   return part.share > 0
     ? Math.min(
         1,
-        total(services, s => unseenStallsOfService(study, part, s, harm)),
+        total(services, s => unseenAtService(study, part, s, bound)),
       )
     : 0
 }
@@ -56,12 +55,7 @@ export function unseenStallsOfRun(
  * No fault may count twice. The measured work shows the members that were away on average, so those are added again.
  * It also shows which were slow, so a slow state goes by the numbers of requests.
  */
-function unseenStallsOfService(
-  study: StudyTrials,
-  part: SimulatedPart,
-  s: number,
-  harm: 'failure' | 'long-delay',
-): number {
+function unseenAtService(study: StudyTrials, part: SimulatedPart, s: number, bound: Bound): number {
   const { plan, trials, sample } = study
   const { scenario } = plan
   const service = scenario.services[s]
@@ -76,7 +70,7 @@ function unseenStallsOfService(
   const meanAway = total(states, ({ share, away }) => share * away)
   const utilization = sum(busy) / (count * service.concurrency * total(states, one => one.share * one.slowdown))
   const mostBusy = busy.reduce((a, b) => Math.max(a, b), 0)
-  const histogram = latenciesAt(
+  const latencies = latenciesAt(
     scenario,
     s,
     trials.map(({ workloads }) => workloads),
@@ -109,9 +103,9 @@ function unseenStallsOfService(
       leadIn: part.leadIn,
       services: [s],
       strainsOf: (_: number, usualSlots: number): Strain[] => strainsIn(state, usualSlots),
-      latenciesOf: (): Latencies => ({ histogram, share }),
+      latenciesOf: (): Latencies => ({ ...latencies, share }),
     }
-    return share * unseenStalls(scenario, simulated, harm)
+    return share * bound(simulated)
   })
 }
 
