@@ -63,8 +63,10 @@ export function latenciesAt(
     for (const parts of simulations) mergeHistogram(own, parts[w].latency)
     mergeHistogram(histogram, own)
     const timeout = Math.min(workload.timeout, workload.deadline ?? Infinity)
-    const reaching = simulations.filter(parts => queueReaches(timeout, parts[w])).length
-    if (reaching < Math.min(SEEN, simulations.length)) missed += extrapolatedTimeouts(own, timeout)
+    for (const time of new Set([timeout, workload.hedge ?? timeout])) {
+      const reaching = simulations.filter(parts => queueReaches(time, parts[w])).length
+      if (reaching < Math.min(SEEN, simulations.length)) missed += extrapolatedTimeouts(own, time)
+    }
   }
   return { histogram, share: 1, missedTimeouts: Math.min(MOST_MISSED, missed) }
 }

@@ -12,13 +12,16 @@ const ONE_SLOT = { count: 1, service: 'concurrency: 1', client: 'timeout: 1s', u
 const rareWork = ({ usual, long }, share: number): string =>
   `service: { mixture: [{ weight: ${(100 - share).toFixed(6)}%, law: ${usual} }, { weight: ${share.toFixed(6)}%, law: ${long} }] }`
 
-function systemOf({ count, service, client, call }, work: string): string {
+function systemOf(
+  { count, service, client, call, front = 'concurrency: 1000', fronts = 1, ofFront = '1ms' },
+  work: string,
+): string {
   const api = `on: app, queue: 1000, ${service}`
   const parts = call
-    ? `services: { api: { ${api} }, front: { on: web, concurrency: 1000, calls: [{ to: api, ${call}, ${work} }] } }
-workload: { users: { to: front, arrivals: 100/s, ${client}, service: 1ms } }`
+    ? `services: { api: { ${api} }, front: { on: web, queue: 1000, ${front}, calls: [{ to: api, ${call}, ${work} }] } }
+workload: { users: { to: front, arrivals: 100/s, ${client}, service: ${ofFront} } }`
     : `services: { api: { ${api} } }\nworkload: { users: { to: api, arrivals: 100/s, ${client}, ${work} } }`
-  return `nodes: { app: { count: ${count} }${call ? ', web: {}' : ''} }\n${parts}`
+  return `nodes: { app: { count: ${count} }${call ? `, web: { count: ${fronts} }` : ''} }\n${parts}`
 }
 
 async function run(system: string, trials: number, seed: string, head = 'horizon: 1m\ntraffic: full') {
@@ -51,6 +54,29 @@ describe.each([
   [
     'opens a breaker',
     { call: 'timeout: 500ms, circuit-breaker: { window: 1s, open-for: 20s }', client: 'timeout: 2s', usual: '3ms' },
+  ],
+  [
+    'stalls a database, so that nginx excludes all its callers',
+    { call: 'timeout: 5s', usual: '2ms', fronts: 3, front: `concurrency: 100, ${NGINX}` },
+  ],
+  [
+    'fails their calls, so that Linkerd does',
+    {
+      call: 'timeout: 300ms',
+      usual: '2ms',
+      fronts: 3,
+      front: 'concurrency: 100, balancer: { policy: { linkerd: { breaker: { least: 20s } } } }',
+    },
+  ],
+  [
+    'gets one caller excluded, whose call holds no slot',
+    {
+      call: 'timeout: 5s',
+      service: 'concurrency: 50',
+      fronts: 2,
+      front: `concurrency: 1, calling: asynchronous, ${NGINX}`,
+      ofFront: '14ms',
+    },
   ],
 ])('a rare request that %s', (_, changes) => {
   const system = { ...ONE_SLOT, ...changes }
