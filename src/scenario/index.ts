@@ -279,7 +279,7 @@ export {
   overloadedBy,
   timeAt,
 } from './traffic/fallbacks.js'
-export { type Latencies, latenciesAt } from './traffic/headroom.js'
+export { type Latencies, latenciesIn } from './traffic/headroom.js'
 export { copiesCache, dividesKeys, hashesKeys, keepsKeys, routesByShard } from './traffic/key-use.js'
 export { stallsOlderThan } from './traffic/long-work.js'
 export { uncalledDependencies } from './traffic/needed-calls.js'

@@ -94,6 +94,12 @@ export function mostExcluded(service: Service): number {
   return name === 'envoy' ? Math.max(Math.floor(most), alwaysEjectOne ? 1 : 0) : Math.ceil(most)
 }
 
+/** nginx holds an error answer against a member only if `next-on` has its status. */
+export function countsErrorAnswers({ balancer }: Service): boolean {
+  const { name, config } = namedPolicy(balancer!)
+  return name !== 'nginx' || ((config as ProxyOptions).nextOn ?? []).some(one => typeof one === 'number')
+}
+
 /** The options of policies and checks that say how many failures in a row exclude a member. */
 const FAILURES_IN_ROW = ['consecutive5xx', 'consecutiveGateway', 'consecutiveLocalOrigin', 'failures', 'errorLimit']
 

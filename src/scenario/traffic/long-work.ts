@@ -23,6 +23,8 @@ export interface Work {
   readonly speed: number
   /** A timeout frees the slot after this time. */
   readonly most: number
+  /** The timeout of its own requests. */
+  readonly timeout: number
   /** Only for a class: what follows if it times out. */
   readonly repeats?: readonly Repeat[]
   /** The attempts of one request that it stands for. They can hold as many slots at once. */
@@ -44,11 +46,13 @@ export interface Holder {
   readonly lasting: number
 }
 
-function worksOf(scenario: Scenario, workload: Workload, rate: number, most: number): Work[] {
+export const timeoutOf = ({ timeout, deadline = timeout }: Workload): number => Math.min(timeout, deadline)
+
+function worksOf(scenario: Scenario, workload: Workload, rate: number, most: number, timeout: number): Work[] {
   const { members, cache, calls, work = [] } = scenario.services[workload.service]
   const { serviceTime, classes = [], forwards = [] } = workload
   const speed = members.reduce((least, n) => Math.min(least, scenario.nodes[n].speed), 1)
-  const step = (length: Distribution, share = 1): Work => ({ rate: rate * share, length, speed, most })
+  const step = (length: Distribution, share = 1): Work => ({ rate: rate * share, length, speed, most, timeout })
   const repeats = repeatsOf(workload, scenario.services[workload.service])
   const ofClasses = classes.map(one => ({ ...step(one.serviceTime ?? serviceTime, one.share), repeats }))
   const ofMembers = [...new Set(work.flatMap(length => length ?? []))]
@@ -62,7 +66,7 @@ function worksOf(scenario: Scenario, workload: Workload, rate: number, most: num
     ...[cache?.miss, calls?.after].flatMap(length => (length ? step(length) : [])),
     ...awaited.flatMap(({ workload: w, share, requests }) => {
       const call = scenario.workloads[w]
-      return worksOf(scenario, call, rate * share * requests, Math.min(most, longestRequest(call)))
+      return worksOf(scenario, call, rate * share * requests, Math.min(most, longestRequest(call)), timeout)
     }),
   ]
 }
@@ -74,7 +78,9 @@ export function holdersIn(scenario: Scenario): readonly Holder[] {
   const holders = scenario.services.flatMap((service, s): Holder[] => {
     const asking = scenario.workloads.filter(one => one.service === s && one.rate > 0)
     if (asking.length === 0 || service.members.length === 0) return []
-    const works = asking.flatMap(one => worksOf(scenario, one, one.rate / SECOND, one.cancel ? one.timeout : Infinity))
+    const works = asking.flatMap(one =>
+      worksOf(scenario, one, one.rate / SECOND, one.cancel ? one.timeout : Infinity, timeoutOf(one)),
+    )
     return [
       {
         service: s,
@@ -84,7 +90,7 @@ export function holdersIn(scenario: Scenario): readonly Holder[] {
         rate: sum(asking.map(({ rate }) => rate)) / SECOND,
         share: 1 / Math.max(1, countServing(service) - 1),
         serving: Math.max(1, countServing(service)),
-        timeout: Math.min(...asking.map(({ timeout, deadline = timeout }) => Math.min(timeout, deadline))),
+        timeout: Math.min(...asking.map(timeoutOf)),
         lasting: 1,
       },
     ]

@@ -3,7 +3,8 @@ import { survival } from '../../base/distributions/index.js'
 import { pow, sum } from '../../base/numerics/index.js'
 import type { Scenario } from '../scenario.js'
 import { calledBy } from './fallbacks.js'
-import { type Holder, holdersIn, type Work } from './long-work.js'
+import { type Holder, holdersIn, timeoutOf, type Work } from './long-work.js'
+import { countTimeouts, missedInQueues } from './queue-tails.js'
 import { rateOfStalls, type Simulated, stallsOf } from './unseen-stalls.js'
 
 /** Occasions in a microsecond on which several requests in a row time out. */
@@ -18,14 +19,16 @@ const added = (rates: readonly Rates[]): Rates => ({
   unmet: sum(rates.map(({ unmet }) => unmet)),
 })
 
-function ofStalls(holder: Holder, simulated: Simulated): Rates {
-  const groups = stallsOf(holder, simulated, 'failure')
-  return added(
-    groups.map(({ share, stalls, ageOf }) => ({
-      all: share * stalls,
-      unmet: share * rateOfStalls(holder, simulated.load, ageOf),
-    })),
-  )
+/** Long work gives the rates by formula, and queues by the measured latencies. */
+function ratesAt(holder: Holder, simulated: Simulated): Rates {
+  const { load, length, latenciesOf } = simulated
+  const latencies = latenciesOf(holder.service)
+  const ofQueues = (missedInQueues(holder, load, latencies) * latencies.share) / length
+  const ofStalls = stallsOf(holder, simulated, 'failure').map(({ share, stalls, ageOf }) => ({
+    all: share * stalls,
+    unmet: share * rateOfStalls(holder, load, ageOf),
+  }))
+  return added([{ all: ofQueues, unmet: ofQueues }, ...ofStalls])
 }
 
 function calleesOf(scenario: Scenario, { service }: Holder): Holder[] {
@@ -34,53 +37,50 @@ function calleesOf(scenario: Scenario, { service }: Holder): Holder[] {
 }
 
 /**
- * Long work gives the rates by formula, and queues that grow by chance or by a fault give them by the measured latencies.
  * A called service that stalls makes requests fail at all members together.
+ *
+ * @param countsErrors whether error answers count too, as after a full queue or the timeout of a call
  */
 export function timeoutsInRow(
   scenario: Scenario,
   holder: Holder,
   simulated: Simulated,
+  countsErrors: boolean,
 ): { readonly atOne: Rates; readonly atAll: Rates } {
-  const latencies = simulated.latenciesOf(holder.service)
-  const missed = (latencies.missedTimeouts * latencies.share) / simulated.length
-  const ofQueues = { all: missed, unmet: missed }
-  const own = ofStalls(holder, simulated)
-  const ofCallees = calleesOf(scenario, holder).map(callee =>
-    ofStalls(
-      { ...callee, timeout: Math.min(callee.timeout, holder.timeout) },
-      { ...simulated, latenciesOf: () => latencies },
-    ),
-  )
-  // The latencies do not tell whose queue it is.
-  return ofCallees.length === 0
-    ? { atOne: added([own, ofQueues]), atAll: added([]) }
-    : { atOne: own, atAll: added([...ofCallees, ofQueues]) }
+  const ratesOf = (one: Holder): Rates =>
+    ratesAt(
+      countsErrors
+        ? { ...one, timeout: Math.min(one.timeout, holder.timeout) }
+        : { ...one, timeout: holder.timeout, queue: Infinity },
+      simulated,
+    )
+  return { atOne: ratesOf(holder), atAll: added(calleesOf(scenario, holder).map(ratesOf)) }
 }
 
 /** The requests with a step that outlasts the timeout in so many attempts. A request keeps its class, and draws its work again. */
-export function rateOfTooLong({ works, timeout }: Holder, load: number, attempts: number): number {
-  const rateOf = ({ rate, length, speed }: Work): number => rate * pow(survival(length, timeout * speed), attempts)
-  return load * sum(works.filter(({ inRow, most }) => inRow === undefined && most >= timeout).map(rateOf))
+export function rateOfTooLong(works: readonly Work[], load: number, attempts: number): number {
+  const rateOf = ({ rate, length, speed, timeout }: Work): number =>
+    rate * pow(survival(length, timeout * speed), attempts)
+  return load * sum(works.filter(({ inRow, most, timeout }) => inRow === undefined && most >= timeout).map(rateOf))
 }
 
 /**
  * Single requests that time out. Calls that hold no slot are not among the works of their caller, so those of the called
- * services count. They are sure to be the caller's own only if nothing else asks those services.
+ * services count. The formula may count too many, as where a cache spares work, and the simulations those of faults.
  */
 export function singleTimeouts(
   scenario: Scenario,
   holder: Holder,
-  load: number,
+  { load, length, latenciesOf }: Simulated,
 ): { readonly least: number; readonly most: number } {
-  const own = rateOfTooLong(holder, load, 1)
-  const callees = calleesOf(scenario, holder)
-  const ofCallees = callees.map(callee => rateOfTooLong({ ...callee, timeout: holder.timeout }, load, 1))
-  const most = Math.max(own, sum(ofCallees))
-  const called = new Set(callees.map(({ service }) => service))
-  const areOwn = scenario.workloads.every(
-    ({ service, caller = -1, timeout }) =>
-      !called.has(service) || ((caller === holder.service || called.has(caller)) && timeout >= holder.timeout),
+  const { workloads, share } = latenciesOf(holder.service)
+  const counts = workloads.flatMap(({ workload, simulations }) =>
+    simulations.map(one => countTimeouts(timeoutOf(workload), one)),
   )
-  return { least: areOwn ? most : own, most }
+  // A call that gives up earlier makes no caller time out.
+  const ofCalls = calleesOf(scenario, holder).flatMap(({ works }) =>
+    works.map(work => ({ ...work, most: work.timeout, timeout: holder.timeout })),
+  )
+  const most = Math.max(rateOfTooLong(holder.works, load, 1), rateOfTooLong(ofCalls, load, 1))
+  return { least: Math.min(most, (sum(counts) * share) / length), most }
 }

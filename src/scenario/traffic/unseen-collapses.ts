@@ -5,14 +5,20 @@
  */
 import { gammaP } from '../../base/numerics/index.js'
 import type { Scenario } from '../scenario.js'
-import { attemptsOfBalancer, countsSingleTimeouts, exclusionOf, mostExcluded } from './after-timeouts.js'
-import { MOST_MISSED, SEEN } from './headroom.js'
+import {
+  attemptsOfBalancer,
+  countsErrorAnswers,
+  countsSingleTimeouts,
+  exclusionOf,
+  mostExcluded,
+} from './after-timeouts.js'
 import { type Holder, holdersIn, slotsHeld } from './long-work.js'
+import { MOST_MISSED } from './queue-tails.js'
 import { BUSY_SHARE } from './retries.js'
 import { countServing } from './slots.js'
 import { getsRepeats, patienceAt, stormOf } from './storms.js'
 import { rateOfTooLong, singleTimeouts, timeoutsInRow } from './timeout-rates.js'
-import { overStrains, type Simulated } from './unseen-stalls.js'
+import { overStrains, SEEN, type Simulated } from './unseen-stalls.js'
 
 const ifUnmet = (rate: number, length: number): number => (rate * length < SEEN ? rate : 0)
 
@@ -42,13 +48,15 @@ function byExclusions(scenario: Scenario, holder: Holder, simulated: Simulated):
     : Math.max(0, Math.min(Math.floor(holder.serving - needed), Math.ceil(holder.serving) - 1))
   if (mostExcluded(service) <= spare) return 0
   const chanceOfOthers = (rate: number): number => (spare === 0 ? 1 : gammaP(spare, rate * exclusion))
-  const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated)
-  const { least, most } = countsSingleTimeouts(service) ? singleTimeouts(scenario, holder, load) : { least: 0, most: 0 }
+  const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated, countsErrorAnswers(service))
+  const { least, most } = countsSingleTimeouts(service)
+    ? singleTimeouts(scenario, holder, simulated)
+    : { least: 0, most: 0 }
   const areSinglesMet = least * chanceOfOthers(least) * length >= SEEN
   const byCoincidence = (atOne.unmet + (areSinglesMet ? 0 : most)) * chanceOfOthers(atOne.all + most)
   // A request of a long class may time out at one member after the other. Those are mostly not slow.
   const well = holdersIn(scenario).find(one => one.service === holder.service)!
-  const byOneRequest = spare > 0 && most > 0 ? ifUnmet(rateOfTooLong(well, load, spare + 1), length) : 0
+  const byOneRequest = spare > 0 && most > 0 ? ifUnmet(rateOfTooLong(well.works, load, spare + 1), length) : 0
   const rate = Math.min(MOST_MISSED / length, byCoincidence + byOneRequest + atAll.unmet)
   return rate * Math.max(ROUNDS * exclusion, needed > 1 ? restOfTrial(scenario) : 0)
 }
@@ -59,13 +67,15 @@ function mayKeepStorm(scenario: Scenario, holder: Holder, load: number): boolean
   const { members, each } = attemptsOfBalancer(service)
   const byProxy = exclusionOf(service) === 0 ? members * each : 1
   if (byProxy > 1 && byProxy * membersNeeded(holder, load) > countServing(service)) return true
+  // A sample has a doubt of its own for that, which holds without any timeout.
+  if (scenario.traffic !== undefined) return false
   return getsRepeats(scenario, holder.service) && stormOf(scenario, holder.service) !== undefined
 }
 
 function byStorms(scenario: Scenario, holder: Holder, simulated: Simulated): number {
   if (!mayKeepStorm(scenario, holder, simulated.load)) return 0
   const timeout = Math.min(holder.timeout, patienceAt(scenario, holder.service))
-  const { atOne, atAll } = timeoutsInRow(scenario, { ...holder, timeout }, simulated)
+  const { atOne, atAll } = timeoutsInRow(scenario, { ...holder, timeout }, simulated, false)
   return Math.min(MOST_MISSED / simulated.length, atOne.unmet + atAll.unmet) * restOfTrial(scenario)
 }
 
@@ -74,9 +84,8 @@ function byBreakers(scenario: Scenario, holder: Holder, simulated: Simulated): n
   const { load, length } = simulated
   const breakers = scenario.workloads.flatMap(({ service, breaker }) => (service === holder.service && breaker) || [])
   if (breakers.length === 0) return 0
-  const attempts = breakers.some(({ minimum, failures }) => minimum * failures <= 1) ? 1 : 2
-  const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated)
-  const rate = atOne.unmet + atAll.unmet + ifUnmet(rateOfTooLong(holder, load, attempts), length)
+  const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated, true)
+  const rate = atOne.unmet + atAll.unmet + ifUnmet(rateOfTooLong(holder.works, load, 2), length)
   return Math.min(MOST_MISSED / length, rate) * ROUNDS * Math.max(...breakers.map(({ openFor }) => openFor))
 }
 

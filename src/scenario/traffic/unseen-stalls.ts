@@ -2,8 +2,11 @@
 import { survival, survivalQuantile } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import type { Scenario } from '../scenario.js'
-import { type Latencies, SEEN, type UsedTime, usedTimes } from './headroom.js'
+import { type Latencies, type UsedTime, usedTimes } from './headroom.js'
 import { chanceOfStall, type Holder, holdersIn, slotsHeld, type Work } from './long-work.js'
+
+/** A simulation can be trusted to have met requests of which it expects so many. */
+export const SEEN = 10
 
 /** How some members of a service fare. */
 export interface Strain {
@@ -47,6 +50,7 @@ const withRepeats = (work: Work): Work[] => [
     length: work.length,
     speed: work.speed / inRow,
     most: work.most * inRow,
+    timeout: work.timeout,
     inRow,
   })),
 ]

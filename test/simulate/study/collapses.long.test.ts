@@ -125,6 +125,17 @@ describe('a target that a few trials seem to meet', () => {
       )
   })
 
+  it('does not take the usual work of one workload for timeouts of another', async () => {
+    const system = systemOf(
+      { ...ONE_SLOT, count: 3, service: `concurrency: 8, ${NGINX}` },
+      rareWork({ usual: '200ms', long: '1050ms' }, 0.0002),
+    )
+    const quick = 'quick: { to: api, arrivals: 0.001/s, timeout: 100ms, service: 1ms }, '
+    const { verdict, why } = await run(system.replace('users:', `${quick}users:`), 5, '0')
+    expect(verdict).toBe('unknown')
+    expect(why).toContain('a timeout can exclude members')
+  })
+
   it('does not pass in a sample either', async () => {
     expect(await verdicts(busyPair, rare, 'horizon: 1h\ntraffic: { sampled: { requests: 20000 } }')).not.toContain(
       'pass',

@@ -8,12 +8,11 @@ import {
   concurrencyOf,
   hasSlowPhases,
   highestUtilization,
-  type Latencies,
-  latenciesAt,
+  latenciesIn,
   measuredStrains,
   type Scenario,
+  type Simulated,
   type Strain,
-  unseenCollapses,
   unseenStalls,
 } from '../../../scenario/index.js'
 import { boundCalmShare, remembered } from '../unseen/index.js'
@@ -77,11 +76,13 @@ function requestsInOverloadingPhase(scenario: Scenario): number {
 /** The draws of a state only grow, so their number tells whether a share still holds. */
 const knownStalls = remembered<number, StateStratum>()
 
-/** The share of the requests of a state that meet a stall or a collapse which its windows are too short to show. */
+/** The share of the requests of a state that meet a stall which its windows are too short to show. */
 export const shareInUnseenStalls = (strata: Strata, state: StateStratum, harm: 'failure' | 'delay'): number =>
-  knownStalls(state, `${harm} ${state.draws.length}`, () => findUnseenStalls(strata, state, harm))
+  knownStalls(state, `${harm} ${state.draws.length}`, () =>
+    unseenStalls(strata.plan.scenario, simulatedIn(strata, state), harm),
+  )
 
-function findUnseenStalls(strata: Strata, state: StateStratum, harm: 'failure' | 'delay'): number {
+export function simulatedIn(strata: Strata, state: StateStratum): Simulated {
   const { scenario } = strata.plan
   const load = Math.max(...strata.clients.map((w, i) => state.rates[i] / scenario.workloads[w].rate || 0))
   const length = sum(state.draws.map(draw => draw.length))
@@ -93,9 +94,7 @@ function findUnseenStalls(strata: Strata, state: StateStratum, harm: 'failure' |
     return measuredStrains(scaled, usualSlots)
   }
   const parts = state.draws.map(({ counted }) => counted.parts)
-  const latenciesOf = (s: number): Latencies => latenciesAt(scenario, s, parts)
-  const simulated = { load, length, leadIn, strainsOf, latenciesOf }
-  return Math.min(1, unseenStalls(scenario, simulated, harm) + unseenCollapses(scenario, simulated))
+  return { load, length, leadIn, strainsOf, latenciesOf: latenciesIn(scenario, parts) }
 }
 
 /** Lengths within this share of each other count as equal. */

@@ -1,10 +1,13 @@
-/** What the bound on the stalls during changes needs from a sample. Each state has such a bound of its own. */
+/** What the bounds on unseen stalls and collapses need from a sample. */
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
+import type { Simulated } from '../../../scenario/index.js'
 import type { MemberTally } from '../../tallies/index.js'
 import { requestsOfClients } from './counting.js'
 import { simulatedStrata, weighDraws } from './errors.js'
 import type { Strata } from './strata.js'
+import { StateStratum } from './stratum.js'
+import { simulatedIn } from './unseen-failures.js'
 
 /** The attempts and the work of each member of service `s`, once for each draw and weighted with it. */
 export function workInSample(strata: Strata, s: number): Pick<MemberTally, 'busy' | 'sent'>[][] {
@@ -33,4 +36,15 @@ export function changesInSample(strata: Strata): { readonly share: number; reado
     share: Math.min(1, sum(draws.map(one => one.represented)) / sum(sent) || 0),
     length: sum(draws.map(one => one.simulated)) / rate,
   }
+}
+
+/** Each state between changes that has been simulated, with its share of all requests. */
+export function statesInSample(strata: Strata): { readonly share: number; readonly simulated: Simulated }[] {
+  const states = simulatedStrata(strata).filter(one => one instanceof StateStratum)
+  return states.map(state => {
+    const represented = weighDraws(strata, state).map(
+      (weight, i) => weight * requestsOfClients(strata.plan, state.draws[i].counted.parts),
+    )
+    return { share: Math.min(1, sum(represented) / sum(strata.sent) || 0), simulated: simulatedIn(strata, state) }
+  })
 }

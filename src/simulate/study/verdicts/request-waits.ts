@@ -20,6 +20,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { atWorstCount } from '../metrics/long-draws.js'
 import { measured } from '../metrics/metric-values.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
+import { statesInSample } from '../sampled/index.js'
 import {
   hasLightTail,
   longestDrawn,
@@ -101,9 +102,15 @@ function ofRequests(study: StudyTrials, w: number, { metric, level }: AskedMetri
 function ofCollapses(study: StudyTrials, w: number): UnseenShare {
   const { scenario } = study.plan
   const { id, service } = scenario.workloads[w]
+  const services = askedBy(scenario, service)
+  const states = study.sample ? statesInSample(study.sample.strata) : []
+  const ofStates = total(
+    states,
+    ({ share, simulated }) => share * unseenCollapses(scenario, { ...simulated, services }),
+  )
   return {
     label: `the latency of ${id}, where a timeout can exclude members or start a retry storm`,
-    share: unseenInRun(study, askedBy(scenario, service), simulated => unseenCollapses(scenario, simulated)),
+    share: ofStates + unseenInRun(study, services, simulated => unseenCollapses(scenario, simulated)),
   }
 }
 

@@ -6,7 +6,7 @@ import {
   hasSlowPhases,
   isProtocol,
   type Latencies,
-  latenciesAt,
+  latenciesIn,
   measuredStrains,
   memberCountOf,
   peakRate,
@@ -30,6 +30,7 @@ interface SimulatedPart {
   readonly share: number
   readonly length: number
   readonly leadIn: number
+  readonly latenciesOf: (s: number) => Latencies
 }
 
 /** The share of time in some harm that simulations of one state may lack. */
@@ -40,9 +41,13 @@ export function unseenInRun(study: StudyTrials, services: readonly number[], bou
   const { plan, trials, sample } = study
   const { traffic, horizon } = plan.scenario
   if (traffic !== undefined && sample === undefined) return 0
+  const latenciesOf = latenciesIn(
+    plan.scenario,
+    trials.map(({ workloads }) => workloads),
+  )
   const part: SimulatedPart = sample
-    ? { ...changesInSample(sample.strata), leadIn: plan.sampling!.full.leadIn }
-    : { share: 1, length: trialCount(trials) * horizon, leadIn: horizon }
+    ? { ...changesInSample(sample.strata), leadIn: plan.sampling!.full.leadIn, latenciesOf }
+    : { share: 1, length: trialCount(trials) * horizon, leadIn: horizon, latenciesOf }
   return part.share > 0
     ? Math.min(
         1,
@@ -70,11 +75,6 @@ function unseenAtService(study: StudyTrials, part: SimulatedPart, s: number, bou
   const meanAway = total(states, ({ share, away }) => share * away)
   const utilization = sum(busy) / (count * service.concurrency * total(states, one => one.share * one.slowdown))
   const mostBusy = busy.reduce((a, b) => Math.max(a, b), 0)
-  const latencies = latenciesAt(
-    scenario,
-    s,
-    trials.map(({ workloads }) => workloads),
-  )
 
   const strainsIn = ({ away, slowdown }: ServingState, usualSlots: number): Strain[] => {
     const withAway = (usual: Strain): Strain => {
@@ -103,7 +103,7 @@ function unseenAtService(study: StudyTrials, part: SimulatedPart, s: number, bou
       leadIn: part.leadIn,
       services: [s],
       strainsOf: (_: number, usualSlots: number): Strain[] => strainsIn(state, usualSlots),
-      latenciesOf: (): Latencies => ({ ...latencies, share }),
+      latenciesOf: (of: number): Latencies => ({ ...part.latenciesOf(of), share }),
     }
     return share * bound(simulated)
   })
