@@ -49,7 +49,7 @@ function pressuresIn({ workloads }: Scenario, peak: (workload: Workload) => numb
 }
 
 /** The shortest time after which a request to service `s`, or one that has caused it, is sent again. */
-export function patienceAt(scenario: Scenario, s: number): number {
+export function timeUntilRepeat(scenario: Scenario, s: number): number {
   const asking = scenario.workloads.filter(({ service }) => service === s)
   return Math.min(...asking.map(pressuresIn(scenario, () => 1)).map(({ timeout }) => timeout))
 }

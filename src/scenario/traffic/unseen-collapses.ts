@@ -16,7 +16,7 @@ import { type Holder, holdersIn, slotsHeld } from './long-work.js'
 import { MOST_MISSED } from './queue-tails.js'
 import { BUSY_SHARE } from './retries.js'
 import { countServing } from './slots.js'
-import { getsRepeats, patienceAt, stormOf } from './storms.js'
+import { getsRepeats, stormOf, timeUntilRepeat } from './storms.js'
 import { rateOfTooLong, singleTimeouts, timeoutsInRow } from './timeout-rates.js'
 import { overStrains, SEEN, type Simulated } from './unseen-stalls.js'
 
@@ -74,7 +74,7 @@ function mayKeepStorm(scenario: Scenario, holder: Holder, load: number): boolean
 
 function byStorms(scenario: Scenario, holder: Holder, simulated: Simulated): number {
   if (!mayKeepStorm(scenario, holder, simulated.load)) return 0
-  const timeout = Math.min(holder.timeout, patienceAt(scenario, holder.service))
+  const timeout = Math.min(holder.timeout, timeUntilRepeat(scenario, holder.service))
   const { atOne, atAll } = timeoutsInRow(scenario, { ...holder, timeout }, simulated, false)
   return Math.min(MOST_MISSED / simulated.length, atOne.unmet + atAll.unmet) * restOfTrial(scenario)
 }
