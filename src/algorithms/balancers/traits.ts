@@ -30,7 +30,36 @@ export interface PolicyTraits {
   readonly isProduct: boolean
   /** Null if it sends a server any number of requests. */
   readonly limit: RequestLimit | null
+  /** Null if failed requests never keep it from a server. */
+  readonly exclusion: Exclusion | null
 }
+
+/** When and how a policy stops asking a server whose requests fail. Times are in microseconds. */
+export interface Exclusion {
+  /** The length of the first one. */
+  readonly length: number
+  /** The fewest failures at one server that cause it. */
+  readonly failures: number
+  /** If present, successes may come between those failures, and each must follow the last within this time. */
+  readonly within?: number
+  /** Present if it also compares the success rates of its servers at this interval. One failure can then be enough. */
+  readonly comparesEvery?: number
+  /** Whether an answer with an error is a failure. A timeout and a refused connection always are. */
+  readonly countsErrorAnswers: boolean
+  /** The most servers that it excludes at once. */
+  readonly most: number
+}
+
+/** A penalty that doubles with each failed try, or whose length is not known, counts as at least the first ejection of Envoy. */
+const LEAST_PENALTY = 30e6
+
+/** The exclusion of any server whose requests fail so many times in a row. */
+export const afterFailuresInRow = (failures: number, firstPenalty = 0): Exclusion => ({
+  length: Math.max(LEAST_PENALTY, firstPenalty),
+  failures,
+  countsErrorAnswers: true,
+  most: Infinity,
+})
 
 /**
  * The effect of a weight other than 0 that is set at run time. With weight 0 a server receives no requests under any
@@ -84,6 +113,7 @@ export const BLIND: PolicyTraits = {
   retries: 'anywhere',
   isProduct: false,
   limit: null,
+  exclusion: null,
 }
 
 export const BY_KEY: PolicyTraits = { ...BLIND, hashesKeys: true }

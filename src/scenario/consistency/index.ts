@@ -1,4 +1,6 @@
 /** Stale reads and conflicts as they follow from the rates of a service's load. The simulator and the solver share them. */
+
+export { remembered } from '../remembered.js'
 export {
   type Coordinator,
   clocksDiffer,
@@ -12,4 +14,4 @@ export {
 export { type KeyClass, keyClassesOf, keysWrittenByBoth, readSharesOf, writeSharesOf } from './key-classes.js'
 export { withMarginsOfRates } from './margins.js'
 export { coordinatorsOf, type ShardRates, shardRatesOf } from './shard-rates.js'
-export { remembered, SteadyRates } from './steady-rates.js'
+export { SteadyRates } from './steady-rates.js'

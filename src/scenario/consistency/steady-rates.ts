@@ -1,4 +1,5 @@
 /** What the delays between replicas cause while nothing changes: stale reads, conflicts and waits. */
+
 import { type Race, raceOf, raceTableOf, staleShareOf } from '../../algorithms/quorum/staleness/index.js'
 import {
   certainly,
@@ -11,6 +12,7 @@ import {
 import type { Distribution } from '../../base/distributions/index.js'
 import { byText, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
+import { remembered } from '../remembered.js'
 import type { Scenario } from '../scenario.js'
 import { hasPrimary, replicationOf } from '../services/service-shape.js'
 import { type Coordinator, placesReachedBy, type Reader, type Way, writesOverlap } from './coordinator.js'
@@ -159,16 +161,4 @@ export class SteadyRates {
         : discreteSum(this.#delayOf(way.slice(0, -1)), this.#delayOf(way.slice(-1))),
     )
   }
-}
-
-/** A cache is emptied at this size. */
-const MOST_REMEMBERED = 20_000
-
-export function remembered<T>(cache: Map<string, T>, key: string, compute: () => T): T {
-  if (!cache.has(key)) {
-    const value = compute()
-    if (cache.size >= MOST_REMEMBERED) cache.clear()
-    cache.set(key, value)
-  }
-  return cache.get(key)!
 }

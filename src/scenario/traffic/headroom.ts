@@ -1,4 +1,5 @@
 /** A request that already waits, as after a pause or at a busy member, fails by a stall that is shorter than its timeout. */
+import { sum } from '../../base/numerics/index.js'
 import { countUpTo, emptyHistogram, type Histogram, mergeHistogram } from '../../base/statistics/index.js'
 import type { Scenario, Workload } from '../scenario.js'
 
@@ -19,6 +20,13 @@ export interface Latencies {
   readonly histogram: Histogram
   readonly workloads: readonly MeasuredWorkload[]
   readonly share: number
+  /** The attempts that failed at its members, also those that a retry made good; infinite if they were not counted. */
+  readonly failedAttempts: number
+}
+
+/** What one simulation has counted of a service. */
+interface Attempts {
+  readonly attempts?: { readonly members: readonly { readonly failed: number }[] } | null
 }
 
 function merged(histograms: readonly Histogram[]): Histogram {
@@ -31,8 +39,13 @@ function merged(histograms: readonly Histogram[]): Histogram {
  * The latencies of each service, which are added up when they are first needed.
  *
  * @param all for each simulation, the answers of all workloads
+ * @param pools for each simulation, the attempts at all services
  */
-export function latenciesIn(scenario: Scenario, all: readonly (readonly Answers[])[]): (s: number) => Latencies {
+export function latenciesIn(
+  scenario: Scenario,
+  all: readonly (readonly Answers[])[],
+  pools?: readonly (readonly Attempts[])[],
+): (s: number) => Latencies {
   const known: Latencies[] = []
   const measure = (s: number): Latencies => {
     const workloads = scenario.workloads.flatMap((workload, w) => {
@@ -40,7 +53,9 @@ export function latenciesIn(scenario: Scenario, all: readonly (readonly Answers[
       const simulations = all.map(parts => parts[w])
       return { workload, simulations, histogram: merged(simulations.map(({ latency }) => latency)) }
     })
-    return { histogram: merged(workloads.map(({ histogram }) => histogram)), workloads, share: 1 }
+    const failures = pools?.map(one => sum(one[s].attempts?.members.map(({ failed }) => failed) ?? [Infinity]))
+    const failedAttempts = sum(failures ?? [Infinity])
+    return { histogram: merged(workloads.map(({ histogram }) => histogram)), workloads, share: 1, failedAttempts }
   }
   return s => (known[s] ??= measure(s))
 }

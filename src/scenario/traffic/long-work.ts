@@ -44,6 +44,8 @@ export interface Holder {
   readonly timeout: number
   /** The part of its load that lasts. It is below 1 during a slowdown that ends before a backlog does. */
   readonly lasting: number
+  /** The factor by which its works take longer than at members that are well. */
+  readonly slowdown: number
 }
 
 export const timeoutOf = ({ timeout, deadline = timeout }: Workload): number => Math.min(timeout, deadline)
@@ -92,6 +94,7 @@ export function holdersIn(scenario: Scenario): readonly Holder[] {
         serving: Math.max(1, countServing(service)),
         timeout: Math.min(...asking.map(timeoutOf)),
         lasting: 1,
+        slowdown: 1,
       },
     ]
   })

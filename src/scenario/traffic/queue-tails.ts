@@ -16,7 +16,7 @@ const MARGIN_ON_HIGHEST = 1.25
 const PLAUSIBLE = 0.02
 
 /** An answer after the timeout came from a further attempt. */
-export function countTimeouts(timeout: number, { latency, errors }: Answers): number {
+function countTimeouts(timeout: number, { latency, errors }: Answers): number {
   const late = latency.max > timeout ? latency.count - countUpTo(latency, Math.floor(timeout)) : 0
   return late + sum(errors.map(({ kind, count }) => (kind === 'timeout' || kind === 'expired' ? count : 0)))
 }
@@ -37,8 +37,8 @@ function isExplainedByWork(holder: Holder, load: number, count: number, excess: 
 }
 
 /**
- * The tail of a queue's waits is exponential, whatever makes it grow. If one of n latencies exceeds the median by x, then
- * n^(1 − t / x) of them exceed it by t. Answers after the timeout are left out.
+ * The tail of a queue's waits is taken as exponential, which it is for work with a light tail. Stalls cover other work.
+ * If one of n latencies exceeds the median by x, then n^(1 − t / x) of them exceed it by t. Answers after the timeout are left out.
  */
 function missedBeyond(
   { simulations, histogram }: MeasuredWorkload,

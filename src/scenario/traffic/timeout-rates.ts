@@ -1,11 +1,12 @@
-/** How often requests time out at a service, by its own work and queue or by those of the services that it calls. */
+/** How often requests time out at a service, by its own work, queue and links, or by those of the services that it calls. */
 import { survival } from '../../base/distributions/index.js'
 import { pow, sum } from '../../base/numerics/index.js'
 import type { Scenario } from '../scenario.js'
 import { calledBy } from './fallbacks.js'
-import { type Holder, holdersIn, timeoutOf, type Work } from './long-work.js'
-import { countTimeouts, missedInQueues } from './queue-tails.js'
-import { rateOfStalls, type Simulated, stallsOf } from './unseen-stalls.js'
+import { type Holder, holdersIn, type Work } from './long-work.js'
+import { missedInQueues } from './queue-tails.js'
+import { orderedSteps } from './request-links.js'
+import { exposedTo, rateOfStalls, SEEN, type Simulated, stallsOf } from './unseen-stalls.js'
 
 /** Occasions in a microsecond on which several requests in a row time out. */
 export interface Rates {
@@ -19,8 +20,19 @@ const added = (rates: readonly Rates[]): Rates => ({
   unmet: sum(rates.map(({ unmet }) => unmet)),
 })
 
-/** Long work gives the rates by formula, and queues by the measured latencies. */
-function ratesAt(holder: Holder, simulated: Simulated): Rates {
+export const ifUnmet = (rate: number, length: number): number => (rate * length < SEEN ? rate : 0)
+
+/** One late message or write holds up all that follow it on its link or disk, however many slots the member has. */
+function rateOfHoldUps(scenario: Scenario, holder: Holder, simulated: Simulated): number {
+  const works = orderedSteps(scenario, holder)
+  const rates = exposedTo({ ...holder, works }, simulated, 'failure').flatMap(({ share, leastOf }) =>
+    works.map(work => share * work.rate * survival(work.length, leastOf(work))),
+  )
+  return simulated.load * sum(rates)
+}
+
+/** Long work and late messages give the rates by formula, and queues by the measured latencies. */
+function ratesAt(scenario: Scenario, holder: Holder, simulated: Simulated): Rates {
   const { load, length, latenciesOf } = simulated
   const latencies = latenciesOf(holder.service)
   const ofQueues = (missedInQueues(holder, load, latencies) * latencies.share) / length
@@ -28,10 +40,11 @@ function ratesAt(holder: Holder, simulated: Simulated): Rates {
     all: share * stalls,
     unmet: share * rateOfStalls(holder, load, ageOf),
   }))
-  return added([{ all: ofQueues, unmet: ofQueues }, ...ofStalls])
+  const further = ofQueues + rateOfHoldUps(scenario, holder, simulated)
+  return added([{ all: further, unmet: further }, ...ofStalls])
 }
 
-function calleesOf(scenario: Scenario, { service }: Holder): Holder[] {
+export function calleesOf(scenario: Scenario, { service }: Holder): Holder[] {
   const called = new Set(calledBy(scenario, service))
   return holdersIn(scenario).filter(one => one.service !== service && called.has(one.service))
 }
@@ -49,6 +62,7 @@ export function timeoutsInRow(
 ): { readonly atOne: Rates; readonly atAll: Rates } {
   const ratesOf = (one: Holder): Rates =>
     ratesAt(
+      scenario,
       countsErrors
         ? { ...one, timeout: Math.min(one.timeout, holder.timeout) }
         : { ...one, timeout: holder.timeout, queue: Infinity },
@@ -62,25 +76,4 @@ export function rateOfTooLong(works: readonly Work[], load: number, attempts: nu
   const rateOf = ({ rate, length, speed, timeout }: Work): number =>
     rate * pow(survival(length, timeout * speed), attempts)
   return load * sum(works.filter(({ inRow, most, timeout }) => inRow === undefined && most >= timeout).map(rateOf))
-}
-
-/**
- * Single requests that time out. Calls that hold no slot are not among the works of their caller, so those of the called
- * services count. The formula may count too many, as where a cache spares work, and the simulations those of faults.
- */
-export function singleTimeouts(
-  scenario: Scenario,
-  holder: Holder,
-  { load, length, latenciesOf }: Simulated,
-): { readonly least: number; readonly most: number } {
-  const { workloads, share } = latenciesOf(holder.service)
-  const counts = workloads.flatMap(({ workload, simulations }) =>
-    simulations.map(one => countTimeouts(timeoutOf(workload), one)),
-  )
-  // A call that gives up earlier makes no caller time out.
-  const ofCalls = calleesOf(scenario, holder).flatMap(({ works }) =>
-    works.map(work => ({ ...work, most: work.timeout, timeout: holder.timeout })),
-  )
-  const most = Math.max(rateOfTooLong(holder.works, load, 1), rateOfTooLong(ofCalls, load, 1))
-  return { least: Math.min(most, (sum(counts) * share) / length), most }
 }

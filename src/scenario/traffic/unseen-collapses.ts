@@ -1,26 +1,19 @@
 /**
- * One timeout can fail far more requests than its own: it opens a circuit breaker, gets a member excluded so that the
+ * One failed attempt can fail far more requests than its own: it opens a circuit breaker, gets a member excluded so that the
  * others are overloaded and excluded in turn, or starts a retry storm. This bounds such collapses where simulations
  * have had too few of their causes.
  */
-import { gammaP } from '../../base/numerics/index.js'
+import { gammaP, sum } from '../../base/numerics/index.js'
 import type { Scenario } from '../scenario.js'
-import {
-  attemptsOfBalancer,
-  countsErrorAnswers,
-  countsSingleTimeouts,
-  exclusionOf,
-  mostExcluded,
-} from './after-timeouts.js'
-import { type Holder, holdersIn, slotsHeld } from './long-work.js'
+import { attemptsOfBalancer } from './after-timeouts.js'
+import { type ExclusionCause, exclusionsByRequests, exclusionsOf, falseAlarms } from './exclusions.js'
+import { type Holder, slotsHeld } from './long-work.js'
 import { MOST_MISSED } from './queue-tails.js'
 import { BUSY_SHARE } from './retries.js'
 import { countServing } from './slots.js'
 import { getsRepeats, stormOf, timeUntilRepeat } from './storms.js'
-import { rateOfTooLong, singleTimeouts, timeoutsInRow } from './timeout-rates.js'
+import { ifUnmet, rateOfTooLong, timeoutsInRow } from './timeout-rates.js'
 import { overStrains, SEEN, type Simulated } from './unseen-stalls.js'
-
-const ifUnmet = (rate: number, length: number): number => (rate * length < SEEN ? rate : 0)
 
 /** The members that the load needs, in fractions. */
 const membersNeeded = (holder: Holder, load: number): number =>
@@ -39,33 +32,33 @@ const restOfTrial = ({ horizon }: Scenario): number => horizon / 2
 function byExclusions(scenario: Scenario, holder: Holder, simulated: Simulated): number {
   const { load, length } = simulated
   const service = scenario.services[holder.service]
-  const exclusion = exclusionOf(service)
-  if (exclusion === 0) return 0
   const needed = membersNeeded(holder, load)
   // The load of a shard goes only to its own replicas.
   const spare = service.sharding
     ? 0
     : Math.max(0, Math.min(Math.floor(holder.serving - needed), Math.ceil(holder.serving) - 1))
-  if (mostExcluded(service) <= spare) return 0
-  const chanceOfOthers = (rate: number): number => (spare === 0 ? 1 : gammaP(spare, rate * exclusion))
-  const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated, countsErrorAnswers(service))
-  const { least, most } = countsSingleTimeouts(service)
-    ? singleTimeouts(scenario, holder, simulated)
-    : { least: 0, most: 0 }
-  const areSinglesMet = least * chanceOfOthers(least) * length >= SEEN
-  const byCoincidence = (atOne.unmet + (areSinglesMet ? 0 : most)) * chanceOfOthers(atOne.all + most)
-  // A request of a long class may time out at one member after the other. Those are mostly not slow.
-  const well = holdersIn(scenario).find(one => one.service === holder.service)!
-  const byOneRequest = spare > 0 && most > 0 ? ifUnmet(rateOfTooLong(well.works, load, spare + 1), length) : 0
-  const rate = Math.min(MOST_MISSED / length, byCoincidence + byOneRequest + atAll.unmet)
-  return rate * Math.max(ROUNDS * exclusion, needed > 1 ? restOfTrial(scenario) : 0)
+  const byRequests = exclusionsOf(service)
+    .filter(({ most }) => most > spare)
+    .map(rule => exclusionsByRequests(scenario, holder, simulated, rule, spare))
+  const causes = [...byRequests, ...falseAlarms(scenario, holder)]
+  const chanceOfOthers = (rateOf: (cause: ExclusionCause) => number): number =>
+    spare === 0 ? 1 : gammaP(spare, sum(causes.map(cause => rateOf(cause) * cause.length)))
+  const ifLeast = chanceOfOthers(({ byChance }) => byChance.least)
+  const ifMost = chanceOfOthers(({ byChance, byStalls }) => byChance.most + byStalls.all)
+  const areChancesMet = sum(causes.map(({ byChance }) => byChance.least)) * ifLeast * length >= SEEN
+  const shares = causes.map(({ byChance, byStalls, ofSeveral, length: exclusion }) => {
+    const rate = (byStalls.unmet + (areChancesMet ? 0 : byChance.most)) * ifMost + ofSeveral
+    const lasts = Math.max(ROUNDS * exclusion, needed > 1 ? restOfTrial(scenario) : 0)
+    return { share: rate * lasts, most: (rate > 0 ? MOST_MISSED / length : 0) * lasts }
+  })
+  return Math.min(sum(shares.map(({ share }) => share)), Math.max(0, ...shares.map(({ most }) => most)))
 }
 
 /** A proxy that repeats attempts and excludes no member can keep up a storm as its clients can. */
 function mayKeepStorm(scenario: Scenario, holder: Holder, load: number): boolean {
   const service = scenario.services[holder.service]
   const { members, each } = attemptsOfBalancer(service)
-  const byProxy = exclusionOf(service) === 0 ? members * each : 1
+  const byProxy = exclusionsOf(service).length === 0 ? members * each : 1
   if (byProxy > 1 && byProxy * membersNeeded(holder, load) > countServing(service)) return true
   // A sample has a doubt of its own for that, which holds without any timeout.
   if (scenario.traffic !== undefined) return false

@@ -62,6 +62,7 @@ const underStrain = (holder: Holder, { serving, slowdown, meanSlowdown = slowdow
   share: Math.max(holder.share, 1 / serving),
   serving: Math.min(holder.serving, serving / Math.min(1, slowdown)),
   lasting: Math.min(1, meanSlowdown / slowdown),
+  slowdown: Math.max(1, slowdown),
 })
 
 /** Simulations of a steady load. */
@@ -123,7 +124,7 @@ function longestUsual({ rate, length, speed }: Work, holder: Holder): number {
   return draws > 1 ? (USUAL.margin * survivalQuantile(length, 1 / draws)) / speed : 0
 }
 
-function exposedTo(holder: Holder, { load, latenciesOf }: Simulated, harm: Harm): Exposed[] {
+export function exposedTo(holder: Holder, { load, latenciesOf }: Simulated, harm: Harm): Exposed[] {
   const { service, works, queue, rate, share, timeout } = holder
   const failure = Math.min(timeout, queue / (load * rate * share))
   const ordinary = Math.min(failure, (ORDINARY_WORK * slotsHeld(holder)) / rate)

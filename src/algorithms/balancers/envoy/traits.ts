@@ -1,5 +1,6 @@
-import { BLIND, type PolicyTraits, type RequestLimit } from '../traits.js'
-import type { EnvoyBreakers, EnvoyConfig } from './config.js'
+import { BLIND, type Exclusion, type PolicyTraits, type RequestLimit } from '../traits.js'
+import type { EnvoyBreakers, EnvoyConfig, EnvoyOutlierConfig } from './config.js'
+import { intervalOf } from './outliers.js'
 
 function traitsOfPolicy(policy: EnvoyConfig['policy']): Partial<PolicyTraits> {
   switch (policy.by) {
@@ -21,7 +22,24 @@ const limitOfBreakers = ({ connections = 1024, requests = 1024 }: EnvoyBreakers)
   queues: true,
 })
 
+/** A count of 0 turns its rule off. Envoy rounds the number of hosts that it may eject down. */
+function ejectionOf(outliers: EnvoyOutlierConfig, hosts: number): Exclusion {
+  const { consecutive5xx = 5, consecutiveGateway = 0, consecutiveLocalOrigin = 5, splitLocalOrigin } = outliers
+  const { successRate = true, localOriginSuccessRate = true, successRateHosts = 5 } = outliers
+  const { baseEjection = 30e6, maxEjected = 10, alwaysEjectOne } = outliers
+  const counts = [consecutive5xx, consecutiveGateway, splitLocalOrigin ? consecutiveLocalOrigin : 0]
+  const compares = (successRate || (splitLocalOrigin === true && localOriginSuccessRate)) && hosts >= successRateHosts
+  return {
+    length: baseEjection,
+    failures: Math.min(...counts.filter(count => count > 0)),
+    ...(compares && { comparesEvery: intervalOf(outliers) }),
+    countsErrorAnswers: true,
+    most: Math.max(Math.floor((maxEjected * hosts) / 100), alwaysEjectOne ? 1 : 0),
+  }
+}
+
 export function envoyTraits({
+  servers = [],
   policy = { by: 'round-robin' },
   breakers,
   outliers,
@@ -37,6 +55,10 @@ export function envoyTraits({
       obstacleToConnections: { kind: 'queues', option: 'breakers' },
       limit: limitOfBreakers(breakers),
     }),
-    ...(outliers && { watchesRequests: true, obstacleToConnections: { kind: 'reads-answers', option: 'outliers' } }),
+    ...(outliers && {
+      watchesRequests: true,
+      obstacleToConnections: { kind: 'reads-answers', option: 'outliers' },
+      exclusion: ejectionOf(outliers, servers.length),
+    }),
   }
 }

@@ -1,6 +1,6 @@
 import { choice, oneOf, real, time, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
-import { BY_RESPONSES } from '../traits.js'
+import { afterFailuresInRow, BY_RESPONSES } from '../traits.js'
 import { finagle } from './finagle.js'
 
 const accrual = 'Finagle, liveness/FailureAccrualPolicy.scala'
@@ -10,12 +10,13 @@ const slice = 'Finagle, loadbalancer/aperture/DeterministicAperture.scala'
 export const describedFinagle = described(finagle, {
   about: 'Finagle’s power of two choices',
   source: 'Finagle, finagle-core/src/main/scala/com/twitter/finagle/loadbalancer',
-  traits: ({ maxEffort }) => ({
+  traits: ({ maxEffort, accrual: rule, failures = 5, leastDead }) => ({
     ...BY_RESPONSES,
     runTimeWeights: 'ignored',
     runsInClient: true,
     retries: maxEffort === 0 ? 'elsewhere' : 'anywhere',
     isProduct: true,
+    exclusion: rule === 'none' ? null : afterFailuresInRow(failures, leastDead),
   }),
   options: {
     load: choice(['least-loaded', 'peak-ewma'], 'least-loaded', 'what is compared', 'Finagle, LoadBalancerFactory'),

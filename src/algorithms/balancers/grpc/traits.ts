@@ -1,5 +1,6 @@
-import { BLIND, type PolicyTraits } from '../traits.js'
+import { BLIND, type Exclusion, type PolicyTraits } from '../traits.js'
 import type { GrpcConfig } from './config.js'
+import { type GrpcOutlierConfig, grpcIntervalOf } from './outliers.js'
 
 const OF_POLICY: Record<GrpcConfig['policy']['by'], Partial<PolicyTraits>> = {
   pick_first: {},
@@ -9,7 +10,19 @@ const OF_POLICY: Record<GrpcConfig['policy']['by'], Partial<PolicyTraits>> = {
   weighted_round_robin: { watchesRequests: true, usesLoadReports: true },
 }
 
-export function grpcTraits({ policy, outliers }: Partial<GrpcConfig>): PolicyTraits {
+/** gRPC has no rule for failures in a row, and rounds the number of servers that it may eject up. */
+function ejectionOf(outliers: GrpcOutlierConfig, servers: number): Exclusion {
+  const { baseEjection = 30e6, maxEjected = 10, successRate, successRateHosts = 5 } = outliers
+  return {
+    length: baseEjection,
+    failures: Infinity,
+    ...(successRate && servers >= successRateHosts && { comparesEvery: grpcIntervalOf(outliers) }),
+    countsErrorAnswers: true,
+    most: Math.ceil((maxEjected * servers) / 100),
+  }
+}
+
+export function grpcTraits({ servers = [], policy, outliers }: Partial<GrpcConfig>): PolicyTraits {
   return {
     ...BLIND,
     isProduct: true,
@@ -17,6 +30,6 @@ export function grpcTraits({ policy, outliers }: Partial<GrpcConfig>): PolicyTra
     obstacleToConnections: { kind: 'picks-each-call', option: null },
     runsInClient: true,
     ...(policy && OF_POLICY[policy.by]),
-    ...(outliers && { watchesRequests: true }),
+    ...(outliers && { watchesRequests: true, exclusion: ejectionOf(outliers, servers.length) }),
   }
 }

@@ -1,5 +1,6 @@
 import type { Stream } from '../../../base/random/index.js'
 import type { Ending } from '../contract.js'
+import type { Exclusion } from '../traits.js'
 
 /** The result of a check. `ok` means that it passed. After `fatal` no second failure is needed. */
 export interface CheckResult {
@@ -31,6 +32,8 @@ export interface HealthCheck<C, S> {
   init(config: C): S
   /** µs between two checks of a healthy server, without the duration of a check. */
   period(config: C): number
+  /** The failed checks in a row after which a healthy server is considered down. */
+  fall(config: C): number
   /** Whether the server is considered up. */
   held(config: C, state: S): boolean
   /** µs from the start to the first check of the server at index `place` of `servers`. */
@@ -50,6 +53,8 @@ export interface HealthCheck<C, S> {
   hear(config: C, state: S, result: CheckResult, stream: Stream): Verdict
   /** Whether the product judges a server by its requests too. */
   observes?(config: C): boolean
+  /** What timeouts and errors of requests then lead to; null if it sees only their connections. */
+  exclusion?(config: C): Exclusion | null
   /** Called at the end of each attempt if it does. `wait` is then the longest time to the next check. Null if nothing changes. */
   observe?(config: C, state: S, ending: Ending): Verdict | null
   /** Called when an operator ends maintenance, for products that make no checks during maintenance. */

@@ -36,6 +36,7 @@ export const envoyCheck: HealthCheck<EnvoyCheckConfig, EnvoyCheckState> = {
   name: 'envoy',
   init: () => ({ healthy: false, fresh: true, against: 0 }),
   period: ({ interval }) => interval,
+  fall: ({ unhealthyThreshold }) => unhealthyThreshold,
   held: (_config, { healthy }) => healthy,
   first: ({ initialJitter = 0 }, _place, _servers, stream) =>
     initialJitter > 0 ? Math.floor(stream.unit() * initialJitter) : 0,

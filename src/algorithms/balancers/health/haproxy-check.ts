@@ -1,4 +1,5 @@
 import type { Ending } from '../contract.js'
+import { afterFailuresInRow } from '../traits.js'
 import type { HealthCheck } from './contract.js'
 import { connecting, silence } from './haproxy-timers.js'
 
@@ -42,6 +43,8 @@ export const haproxyCheck: HealthCheck<HaproxyCheckConfig, HaproxyCheckState> = 
   name: 'haproxy',
   init: ({ rise = 2 }) => ({ health: rise, errors: 0 }),
   period: ({ inter = 2e6 }) => inter,
+  fall: ({ fall = 3 }) => fall,
+  exclusion: ({ observe, errorLimit = 10 }) => (observe === 'layer7' ? afterFailuresInRow(errorLimit) : null),
   held: ({ rise = 2 }, { health }) => health >= rise,
   // start_checks: first checks are spread evenly, in whole milliseconds, over the interval between up and down.
   first: (config, place, servers) =>

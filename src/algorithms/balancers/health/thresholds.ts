@@ -38,6 +38,7 @@ export const readinessProbe: HealthCheck<ReadinessProbeConfig, CountState> = {
   name: 'kubernetes',
   init: () => ({ healthy: false, fresh: true, inRow: 0, lastOk: false }),
   period: ({ period = 10e6 }) => period,
+  fall: ({ failureThreshold = 3 }) => failureThreshold,
   held: (_config, { healthy }) => healthy,
   first: ({ initialDelay = 0, period = 10e6 }, _place, _servers, stream) =>
     initialDelay + Math.floor(stream.unit() * period),
@@ -59,6 +60,7 @@ export const targetGroupCheck: HealthCheck<TargetGroupConfig, CountState> = {
   failsOpen: true,
   init: () => ({ healthy: false, fresh: true, inRow: 0, lastOk: false }),
   period: ({ interval = 30e6 }) => interval,
+  fall: ({ unhealthyThreshold = 2 }) => unhealthyThreshold,
   held: (_config, { healthy }) => healthy,
   first: ({ interval = 30e6 }, _place, _servers, stream) => Math.floor(stream.unit() * interval),
   patience: ({ timeout = 5e6 }) => ({ connect: timeout, answer: timeout }),

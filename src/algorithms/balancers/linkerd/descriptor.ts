@@ -1,6 +1,6 @@
 import { group, real, time, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
-import { BY_RESPONSES } from '../traits.js'
+import { afterFailuresInRow, BY_RESPONSES } from '../traits.js'
 import { linkerd } from './linkerd.js'
 
 const annotation = (name: string) => `Linkerd, balancer.linkerd.io/failure-accrual-consecutive-${name}`
@@ -8,7 +8,13 @@ const annotation = (name: string) => `Linkerd, balancer.linkerd.io/failure-accru
 export const describedLinkerd = described(linkerd, {
   about: 'Linkerd’s power of two choices by latency',
   source: 'linkerd2-proxy, linkerd/proxy/balance/src/pool/p2c.rs; tower, load/peak_ewma.rs',
-  traits: { ...BY_RESPONSES, runTimeWeights: 'ignored', retries: 'elsewhere', isProduct: true },
+  traits: ({ breaker }) => ({
+    ...BY_RESPONSES,
+    runTimeWeights: 'ignored',
+    retries: 'elsewhere',
+    isProduct: true,
+    exclusion: breaker ? afterFailuresInRow(breaker.failures ?? 7, breaker.least) : null,
+  }),
   options: {
     decay: time(
       10_000_000,

@@ -1,4 +1,4 @@
-import { BY_OPEN_REQUESTS, limitOfServers, type PolicyTraits } from '../traits.js'
+import { BY_OPEN_REQUESTS, type Exclusion, limitOfServers, type PolicyTraits } from '../traits.js'
 import type { NginxConfig } from './config.js'
 
 /** nginx computes the tables of random choice and of hashes when it reads its configuration, so later weights are ignored. */
@@ -12,8 +12,23 @@ const OF_METHOD: Record<NginxConfig['method'], Partial<PolicyTraits>> = {
   'hash-consistent': { hashesKeys: true, runTimeWeights: 'ignored' },
 }
 
+/** nginx counts in whole seconds. It holds an error answer against a server only if `next-on` has its status. */
+function exclusionOf({ servers = [], nextOn = [] }: Partial<NginxConfig>): Exclusion | null {
+  const counted = servers.filter(({ maxFails = 1 }) => maxFails > 0)
+  if (counted.length === 0) return null
+  const length = counted.reduce((most, { failTimeout = 10 }) => Math.max(most, (failTimeout + 1) * 1e6), 0)
+  return {
+    length,
+    failures: counted.reduce((least, { maxFails = 1 }) => Math.min(least, maxFails), Infinity),
+    within: length,
+    countsErrorAnswers: nextOn.some(one => typeof one === 'number'),
+    most: Infinity,
+  }
+}
+
 /** Under every method, nginx counts the failures of its requests. */
-export function nginxTraits({ method = 'round-robin', servers = [] }: Partial<NginxConfig>): PolicyTraits {
+export function nginxTraits(config: Partial<NginxConfig>): PolicyTraits {
+  const { method = 'round-robin', servers = [] } = config
   const limits = servers.map(({ maxConns = 0 }) => maxConns)
   return {
     ...BY_OPEN_REQUESTS,
@@ -21,5 +36,6 @@ export function nginxTraits({ method = 'round-robin', servers = [] }: Partial<Ng
     retries: 'own',
     isProduct: true,
     limit: limitOfServers(limits, { queues: false }),
+    exclusion: exclusionOf(config),
   }
 }

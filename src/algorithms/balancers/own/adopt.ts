@@ -2,7 +2,7 @@ import { suggest } from '../../../base/diagnostics/index.js'
 import { canonicalPolicy } from '../aliases.js'
 import { described } from '../description.js'
 import { adoptedPolicies, NEAREST, policyNamed } from '../policies.js'
-import { BY_OPEN_REQUESTS, BY_RESPONSES } from '../traits.js'
+import { afterFailuresInRow, BY_OPEN_REQUESTS, BY_RESPONSES } from '../traits.js'
 import { adaptPolicy } from './adapter.js'
 import { type OwnPolicy, PolicyError, type PolicySource } from './contract.js'
 import { moduleFailure } from './guard.js'
@@ -51,7 +51,7 @@ export async function adoptPolicy(source: PolicySource, importModule: ImportModu
   if (mistake !== null) throw new PolicyError(`${source.file}: ${mistake}`)
   const own = policy as OwnPolicy<unknown>
   // `pick` sees the open requests. Whether it hashes is tried where that matters, as its code is not known.
-  const traits = own.ended === undefined ? BY_OPEN_REQUESTS : BY_RESPONSES
+  const traits = own.ended === undefined ? BY_OPEN_REQUESTS : { ...BY_RESPONSES, exclusion: afterFailuresInRow(1) }
   const description = { about: 'a policy of your own', source: source.file, traits, options: {}, server: {} }
   adoptedPolicies.set(own.name, {
     ...described(adaptPolicy(own, source), description),

@@ -94,7 +94,8 @@ export function simulatedIn(strata: Strata, state: StateStratum): Simulated {
     return measuredStrains(scaled, usualSlots)
   }
   const parts = state.draws.map(({ counted }) => counted.parts)
-  return { load, length, leadIn, strainsOf, latenciesOf: latenciesIn(scenario, parts) }
+  const pools = state.draws.map(({ counted }) => counted.pools)
+  return { load, length, leadIn, strainsOf, latenciesOf: latenciesIn(scenario, parts, pools) }
 }
 
 /** Lengths within this share of each other count as equal. */

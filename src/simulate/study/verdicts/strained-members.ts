@@ -44,6 +44,7 @@ export function unseenInRun(study: StudyTrials, services: readonly number[], bou
   const latenciesOf = latenciesIn(
     plan.scenario,
     trials.map(({ workloads }) => workloads),
+    sample ? undefined : trials.map(one => one.services),
   )
   const part: SimulatedPart = sample
     ? { ...changesInSample(sample.strata), leadIn: plan.sampling!.full.leadIn, latenciesOf }
