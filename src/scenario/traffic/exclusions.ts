@@ -14,10 +14,15 @@ import { MOST_MISSED } from './queue-tails.js'
 import { calleesOf, ifUnmet, type Rates, rateOfTooLong, timeoutsInRow } from './timeout-rates.js'
 import type { Simulated } from './unseen-stalls.js'
 
+interface Range {
+  readonly least: number
+  readonly most: number
+}
+
 export interface ExclusionCause {
   readonly length: number
   /** By failures that have nothing to do with each other. */
-  readonly byChance: { readonly least: number; readonly most: number }
+  readonly byChance: Range
   /** By a member or a link that stalls. */
   readonly byStalls: Rates
   /** The unmet occasions on which more members are excluded together than the service can spare. */
@@ -66,23 +71,25 @@ function rateOfExclusions(
   return ofRuns(single, inTime) + ofRuns(refused, Math.max(inTime, 0.5)) + ofOutliers
 }
 
-/** The formulas may count too many failures, and the simulations count those of faults too. So the smaller figure holds. */
-function exclusionsByChance(
-  scenario: Scenario,
-  holder: Holder,
-  { load, length, latenciesOf }: Simulated,
-  rule: Exclusion,
-): ExclusionCause['byChance'] {
+/** A Poisson count is seldom two standard deviations too low. At most, all failures belong to the state in question. */
+function measuredFailures({ service }: Holder, { length, latenciesOf }: Simulated): Range {
+  const { failedAttempts: count, share } = latenciesOf(service)
+  return { least: (count * share) / length, most: (count + 2 * Math.sqrt(count) + MOST_MISSED) / length }
+}
+
+/**
+ * The formulas may count too many failures, and the simulations count those of faults too. So the smaller figure holds. At
+ * most, all failures are at one member.
+ */
+function exclusionsByChance(scenario: Scenario, holder: Holder, simulated: Simulated, rule: Exclusion): Range {
+  const { load } = simulated
   const rateOf = (workload: Workload): number =>
     ((load * workload.rate) / SECOND) *
     (chanceOfTimeout(scenario, workload, holder.slowdown) +
       (rule.countsErrorAnswers ? chanceOfError(scenario, workload) : 0))
   const single = sum(scenario.workloads.filter(one => one.service === holder.service && one.rate > 0).map(rateOf))
-  const refusing = rule.countsErrorAnswers
-    ? [holder, ...calleesOf(scenario, holder)]
-    : scenario.services[holder.service].whenFull === 'refuse'
-      ? [holder]
-      : []
+  const own = scenario.services[holder.service].whenFull === 'refuse' ? [holder] : []
+  const refusing = rule.countsErrorAnswers ? [holder, ...calleesOf(scenario, holder)] : own
   const refused = sum(refusing.map(one => rateOfFullQueues(one, load)))
   const upTo = (measured: number, atOneMember: number): number =>
     rateOfExclusions(rule, holder, load, {
@@ -90,10 +97,8 @@ function exclusionsByChance(
       refused: Math.min(refused, measured),
       failing: Math.min(single, measured * atOneMember) / (load * holder.rate),
     })
-  const { failedAttempts: count, share } = latenciesOf(holder.service)
-  // A Poisson count is seldom two standard deviations too low. All failures may belong to this state, and to one member.
-  const most = (count + 2 * Math.sqrt(count) + MOST_MISSED) / length
-  return { least: upTo((count * share) / length, 1), most: upTo(most, holder.serving) }
+  const { least, most } = measuredFailures(holder, simulated)
+  return { least: upTo(least, 1), most: upTo(most, holder.serving) }
 }
 
 export function exclusionsByRequests(
@@ -104,13 +109,14 @@ export function exclusionsByRequests(
   spare: number,
 ): ExclusionCause {
   const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated, rule.countsErrorAnswers)
+  const { most } = measuredFailures(holder, simulated)
   // A request of a long class may time out at one member after the other. Those are mostly not slow.
   const well = holdersIn(scenario).find(one => one.service === holder.service)!
   const ofOneRequest = spare > 0 && rule.failures === 1 ? rateOfTooLong(well.works, simulated.load, spare + 1) : 0
   return {
     length: rule.length,
     byChance: exclusionsByChance(scenario, holder, simulated, rule),
-    byStalls: atOne,
+    byStalls: { all: Math.min(most, atOne.all), unmet: Math.min(most, atOne.unmet) },
     ofSeveral: atAll.unmet + ifUnmet(ofOneRequest, simulated.length),
   }
 }

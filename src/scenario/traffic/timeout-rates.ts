@@ -22,13 +22,18 @@ const added = (rates: readonly Rates[]): Rates => ({
 
 export const ifUnmet = (rate: number, length: number): number => (rate * length < SEEN ? rate : 0)
 
-/** One late message or write holds up all that follow it on its link or disk, however many slots the member has. */
+/**
+ * One late message or write holds up all that follow it on its link or disk, however many slots the member has. They time
+ * out, or arrive together and are more than the member has room for.
+ */
 function rateOfHoldUps(scenario: Scenario, holder: Holder, simulated: Simulated): number {
+  const { load } = simulated
   const works = orderedSteps(scenario, holder)
-  const rates = exposedTo({ ...holder, works }, simulated, 'failure').flatMap(({ share, leastOf }) =>
-    works.map(work => share * work.rate * survival(work.length, leastOf(work))),
+  const untilFull = ((holder.queue + holder.slots) * holder.serving) / (load * holder.rate)
+  const rates = exposedTo({ ...holder, works, queue: Infinity }, simulated, 'failure').flatMap(({ share, leastOf }) =>
+    works.map(work => share * work.rate * survival(work.length, Math.min(leastOf(work), untilFull))),
   )
-  return simulated.load * sum(rates)
+  return load * sum(rates)
 }
 
 /** Long work and late messages give the rates by formula, and queues by the measured latencies. */

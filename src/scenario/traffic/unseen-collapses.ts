@@ -48,10 +48,9 @@ function byExclusions(scenario: Scenario, holder: Holder, simulated: Simulated):
   const areChancesMet = sum(causes.map(({ byChance }) => byChance.least)) * ifLeast * length >= SEEN
   const shares = causes.map(({ byChance, byStalls, ofSeveral, length: exclusion }) => {
     const rate = (byStalls.unmet + (areChancesMet ? 0 : byChance.most)) * ifMost + ofSeveral
-    const lasts = Math.max(ROUNDS * exclusion, needed > 1 ? restOfTrial(scenario) : 0)
-    return { share: rate * lasts, most: (rate > 0 ? MOST_MISSED / length : 0) * lasts }
+    return Math.min(MOST_MISSED / length, rate) * Math.max(ROUNDS * exclusion, needed > 1 ? restOfTrial(scenario) : 0)
   })
-  return Math.min(sum(shares.map(({ share }) => share)), Math.max(0, ...shares.map(({ most }) => most)))
+  return sum(shares)
 }
 
 /** A proxy that repeats attempts and excludes no member can keep up a storm as its clients can. */

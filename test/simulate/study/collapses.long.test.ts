@@ -133,7 +133,7 @@ describe('a target that a few trials seem to meet', () => {
     const quick = 'quick: { to: api, arrivals: 0.001/s, timeout: 100ms, service: 1ms }, '
     const { verdict, why } = await run(system.replace('users:', `${quick}users:`), 5, '0')
     expect(verdict).toBe('unknown')
-    expect(why).toContain('a timeout can exclude members')
+    expect(why).toContain('gets members excluded')
   })
 
   it('does not pass in a sample either', async () => {

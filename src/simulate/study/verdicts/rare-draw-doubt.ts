@@ -46,9 +46,11 @@ export function rareDrawDoubt(study: StudyTrials, target: AskedMetric, before: E
     ? widenedByShare(study, target, before, Math.min(1, totalShare(unseen)))
     : widenedByOutages(study, target, before, draws)
   if (bounds.low === before.low && bounds.high === before.high) return null
-  const { label } = unseen.reduce((most, one) => (one.share > most.share ? one : most))
+  const { label, lacking = `rare values of ${label}` } = unseen.reduce((most, one) =>
+    one.share > most.share ? one : most,
+  )
   const method = `${before.method}; ${WITH_LONG_DRAWS}`
-  return { ...bounds, method, kind: 'heavy-tail', why: `the trials may lack rare values of ${label}` }
+  return { ...bounds, method, kind: 'heavy-tail', why: `the trials may lack ${lacking}` }
 }
 
 const totalShare = (unseen: readonly UnseenShare[]): number => total(unseen, ({ share }) => share)

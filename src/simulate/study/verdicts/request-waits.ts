@@ -39,6 +39,8 @@ import { unluckyShareOfShards } from './unlucky-shards.js'
 export interface UnseenShare {
   readonly label: string
   readonly share: number
+  /** What the trials may lack, if it is not a rare value of `label`. */
+  readonly lacking?: string
 }
 
 /** Requests take this many of their longest waits to settle after a change. */
@@ -56,7 +58,7 @@ export function findUnseenWaits(study: StudyTrials, target: AskedMetric): Unseen
     ...ofPlacements(study, place, target.level),
     ...ofShards(study, place, target.level),
   ]
-  return all.flatMap(({ label, share }) => (share > 0 ? [{ label, share: share / counted }] : []))
+  return all.flatMap(one => (one.share > 0 ? [{ ...one, share: one.share / counted }] : []))
 }
 
 function ofRequests(study: StudyTrials, w: number, { metric, level }: AskedMetric): UnseenShare[] {
@@ -109,7 +111,8 @@ function ofCollapses(study: StudyTrials, w: number): UnseenShare {
     ({ share, simulated }) => share * unseenCollapses(scenario, { ...simulated, services }),
   )
   return {
-    label: `the latency of ${id}, where a timeout can exclude members or start a retry storm`,
+    label: id,
+    lacking: `a rare timeout or error of ${id} that gets members excluded, starts a retry storm or opens a breaker`,
     share: ofStates + unseenInRun(study, services, simulated => unseenCollapses(scenario, simulated)),
   }
 }
