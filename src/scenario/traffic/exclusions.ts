@@ -29,9 +29,10 @@ export interface ExclusionCause {
   readonly ofSeveral: number
 }
 
-/** The rules of the policy and of the health check. The only member of a service gets its requests in any case. */
-export function exclusionsOf({ balancer, members }: Service): Exclusion[] {
-  if (balancer === null || members.length < 2) return []
+/** The rules of the policy and of the health check. */
+export function exclusionsOf(service: Service): Exclusion[] {
+  const balancer = balancerInUse(service)
+  if (balancer === null) return []
   const { check } = balancer
   const ofCheck = check && healthCheckNamed(check.name)?.check.exclusion?.(check.config)
   return [policyTraits(balancer).exclusion, ofCheck].flatMap(rule => (rule && rule.length > 0 ? rule : []))

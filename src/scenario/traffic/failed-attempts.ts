@@ -9,7 +9,7 @@ import { remembered } from '../remembered.js'
 import type { LinkClass, Scenario, Workload } from '../scenario.js'
 import type { Call } from '../services/calls.js'
 import { timeoutOf } from './long-work.js'
-import { linksOfAttempts } from './request-links.js'
+import { linksOfAttempts, waitsOfWrites } from './request-links.js'
 import { longestRequest, waitBefore } from './retries.js'
 import {
   cutAt,
@@ -73,7 +73,8 @@ class AttemptTimes {
     const usual = classes.length > 0 ? withChances(ofClasses) : ofStep(serviceTime)
     const ofMembers = [...new Set(work)].flatMap(time => (time ? [ofStep(time)] : []))
     const further = [cache?.miss, calls?.after].flatMap(time => (time ? [ofStep(time)] : []))
-    return [worstOf([usual, ...ofMembers]), ...further]
+    const waits = waitsOfWrites(this.#scenario, service).map(time => this.ofStep(time))
+    return [worstOf([usual, ...ofMembers]), ...further, ...waits]
   }
 
   /** A fallback follows the call before it. */

@@ -2,7 +2,7 @@
 import type { Distribution } from '../../base/distributions/index.js'
 import { SECOND } from '../../base/units/index.js'
 import type { LinkClass, Scenario, Workload } from '../scenario.js'
-import { keepsData } from '../services/keeps-log.js'
+import { keepsData, logsRequests } from '../services/keeps-log.js'
 import { classOfDomains } from '../services/link-classes.js'
 import { nodesByMember } from '../services/standby.js'
 import type { Holder, Work } from './long-work.js'
@@ -37,7 +37,7 @@ export function linksOfAttempts(scenario: Scenario, workload: Workload): LinkCla
 }
 
 /** What a write may wait for after its work: a round trip to another member, the lag of a replica, and a sync. */
-function waitsOfWrites(scenario: Scenario, s: number): Distribution[] {
+export function waitsOfWrites(scenario: Scenario, s: number): Distribution[] {
   const service = scenario.services[s]
   if (!keepsData(service)) return []
   const domains = domainsOf(scenario, s)
@@ -62,10 +62,12 @@ export function orderedSteps(scenario: Scenario, { service, rate }: Holder): Wor
     linksOfAttempts(scenario, workload)
       .filter(({ overtaking }) => !overtaking)
       .map(({ latency }) => step(latency, (2 * workload.rate) / SECOND))
-  const { members } = scenario.services[service]
+  const own = scenario.services[service]
   if (!known.has(scenario)) known.set(scenario, [])
   return (known.get(scenario)![service] ??= [
     ...scenario.workloads.filter(one => one.service === service && one.rate > 0).flatMap(ofMessages),
-    ...waitsOfWrites(scenario, service).map(length => step(length, rate * members.length)),
+    ...(logsRequests(own) ? waitsOfWrites(scenario, service) : []).map(length =>
+      step(length, rate * own.members.length),
+    ),
   ])
 }

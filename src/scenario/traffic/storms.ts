@@ -4,7 +4,7 @@ import { MINUTE, SECOND } from '../../base/units/index.js'
 import type { Scenario, Service, Workload } from '../scenario.js'
 import { highestUtilization, timeAt } from './fallbacks.js'
 import { BUSY_SHARE, longestBackOff, measuresRetries, peakRate, refillTime, slowestWork, workOf } from './retries.js'
-import { longestQueue, usableSlots } from './slots.js'
+import { countServing, longestQueue, usableSlots } from './slots.js'
 
 /** Whether a request may have more than one attempt. */
 export const sendsAgain = ({ retries, hedge }: Workload): boolean => retries > 0 || hedge !== undefined
@@ -105,7 +105,7 @@ function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Work
   return serving.some((_, m) => {
     const slots = sum(asking.map(one => (one.rate * one.factor * timeInSlot(scenario, one, m)) / SECOND))
     const timesOut = asking.some(one => (1 + queue / concurrency) * timeInSlot(scenario, one, m) > one.timeout / 2)
-    return timesOut && slots > BUSY_SHARE * serving.length * concurrency
+    return timesOut && slots > BUSY_SHARE * countServing(service) * concurrency
   })
 }
 

@@ -11,7 +11,7 @@ import { type Holder, slotsHeld } from './long-work.js'
 import { MOST_MISSED } from './queue-tails.js'
 import { BUSY_SHARE } from './retries.js'
 import { countServing } from './slots.js'
-import { getsRepeats, stormOf, timeUntilRepeat } from './storms.js'
+import { getsRepeats, stormOf, timeToDrain, timeUntilRepeat } from './storms.js'
 import { ifUnmet, rateOfTooLong, timeoutsInRow } from './timeout-rates.js'
 import { overStrains, SEEN, type Simulated } from './unseen-stalls.js'
 
@@ -24,6 +24,16 @@ const ROUNDS = 2
 
 /** An overload that feeds itself may last until the trial ends, which is half the horizon on average. */
 const restOfTrial = ({ horizon }: Scenario): number => horizon / 2
+
+/** An overload feeds itself if it gets further members excluded or starts a storm. Any other ends when the queues are empty. */
+function lengthOfOverload(scenario: Scenario, s: number, exclusion: number): number {
+  const service = scenario.services[s]
+  const feedsItself =
+    exclusionsOf(service).length > 0 ||
+    service.balancer?.check?.work !== undefined ||
+    stormOf(scenario, s) !== undefined
+  return Math.min(restOfTrial(scenario), feedsItself ? Infinity : exclusion + timeToDrain(scenario, s))
+}
 
 /**
  * Exclusions of the length L that begin at the rate r are Poisson distributed with the mean rL. One that finds as many
@@ -48,7 +58,8 @@ function byExclusions(scenario: Scenario, holder: Holder, simulated: Simulated):
   const areChancesMet = sum(causes.map(({ byChance }) => byChance.least)) * ifLeast * length >= SEEN
   const shares = causes.map(({ byChance, byStalls, ofSeveral, length: exclusion }) => {
     const rate = (byStalls.unmet + (areChancesMet ? 0 : byChance.most)) * ifMost + ofSeveral
-    return Math.min(MOST_MISSED / length, rate) * Math.max(ROUNDS * exclusion, needed > 1 ? restOfTrial(scenario) : 0)
+    const overload = needed > 1 ? lengthOfOverload(scenario, holder.service, exclusion) : 0
+    return Math.min(MOST_MISSED / length, rate) * Math.max(ROUNDS * exclusion, overload)
   })
   return sum(shares)
 }
@@ -57,7 +68,7 @@ function byExclusions(scenario: Scenario, holder: Holder, simulated: Simulated):
 function mayKeepStorm(scenario: Scenario, holder: Holder, load: number): boolean {
   const service = scenario.services[holder.service]
   const { members, each } = attemptsOfBalancer(service)
-  const byProxy = exclusionsOf(service).length === 0 ? members * each : 1
+  const byProxy = exclusionsOf(service).every(({ most }) => most === 0) ? members * each : 1
   if (byProxy > 1 && byProxy * membersNeeded(holder, load) > countServing(service)) return true
   // A sample has a doubt of its own for that, which holds without any timeout.
   if (scenario.traffic !== undefined) return false
@@ -83,7 +94,7 @@ function byBreakers(scenario: Scenario, holder: Holder, simulated: Simulated): n
 
 /** The share of time in the collapses that simulations may lack. */
 export const unseenCollapses = (scenario: Scenario, simulated: Simulated): number =>
-  simulated.length > 0
+  simulated.length > 0 && simulated.load > 0
     ? overStrains(scenario, simulated, holder =>
         Math.max(...[byExclusions, byStorms, byBreakers].map(bound => bound(scenario, holder, simulated))),
       )

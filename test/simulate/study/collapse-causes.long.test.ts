@@ -92,10 +92,30 @@ describe('a target that a few trials seem to meet', () => {
         work: '44ms',
       },
     ],
+    [
+      'errors in a row at the only member',
+      {
+        nodes: 'nodes: { app: {}, other: {} }',
+        slots: 9,
+        policy: '{ linkerd: { breaker: { failures: 3, least: 20s } } }',
+        api: 'errors: 1.5%',
+        client: RETRYING,
+      },
+    ],
     ['a message that holds up its link to Envoy', { network: LATE, policy: ENVOY }],
     [
       'a message that holds up clients with retries',
       { network: LATE, policy: 'round-robin', client: 'timeout: 1s, retries: 2' },
+    ],
+    [
+      'long work at a primary with two standbys',
+      {
+        nodes: 'nodes: { app: { count: 3 }, other: {} }',
+        policy: 'round-robin',
+        api: 'standby: {}',
+        client: 'timeout: 1s, retries: 2',
+        work: rarely('6ms', '1500ms', 0.0004),
+      },
     ],
     [
       'a message that opens a breaker',

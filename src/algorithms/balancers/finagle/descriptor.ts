@@ -10,13 +10,14 @@ const slice = 'Finagle, loadbalancer/aperture/DeterministicAperture.scala'
 export const describedFinagle = described(finagle, {
   about: 'Finagle’s power of two choices',
   source: 'Finagle, finagle-core/src/main/scala/com/twitter/finagle/loadbalancer',
-  traits: ({ maxEffort, accrual: rule, failures = 5, leastDead }) => ({
+  traits: ({ servers = [], maxEffort, accrual: rule, failures = 5, leastDead }) => ({
     ...BY_RESPONSES,
     runTimeWeights: 'ignored',
     runsInClient: true,
     retries: maxEffort === 0 ? 'elsewhere' : 'anywhere',
     isProduct: true,
-    exclusion: rule === 'none' ? null : afterFailuresInRow(failures, leastDead),
+    // If all servers are dead, it asks one of them.
+    exclusion: rule === 'none' ? null : { ...afterFailuresInRow(failures, leastDead), most: servers.length - 1 },
   }),
   options: {
     load: choice(['least-loaded', 'peak-ewma'], 'least-loaded', 'what is compared', 'Finagle, LoadBalancerFactory'),

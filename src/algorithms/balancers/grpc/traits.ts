@@ -11,12 +11,15 @@ const OF_POLICY: Record<GrpcConfig['policy']['by'], Partial<PolicyTraits>> = {
 }
 
 /** gRPC has no rule for failures in a row, and rounds the number of servers that it may eject up. */
-function ejectionOf(outliers: GrpcOutlierConfig, servers: number): Exclusion {
+function ejectionOf(outliers: GrpcOutlierConfig, servers: number): Exclusion | null {
   const { baseEjection = 30e6, maxEjected = 10, successRate, successRateHosts = 5 } = outliers
+  const { failurePercentage, failureHosts = 5 } = outliers
+  const compares = successRate === true && servers >= successRateHosts
+  if (!compares && !(failurePercentage && servers >= failureHosts)) return null
   return {
     length: baseEjection,
     failures: Infinity,
-    ...(successRate && servers >= successRateHosts && { comparesEvery: grpcIntervalOf(outliers) }),
+    ...(compares && { comparesEvery: grpcIntervalOf(outliers) }),
     countsErrorAnswers: true,
     most: Math.ceil((maxEjected * servers) / 100),
   }

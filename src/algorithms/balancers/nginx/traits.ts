@@ -12,10 +12,10 @@ const OF_METHOD: Record<NginxConfig['method'], Partial<PolicyTraits>> = {
   'hash-consistent': { hashesKeys: true, runTimeWeights: 'ignored' },
 }
 
-/** nginx counts in whole seconds. It holds an error answer against a server only if `next-on` has its status. */
+/** nginx counts in whole seconds, and never gives up its only server. It holds an error answer against a server only if `next-on` has its status. */
 function exclusionOf({ servers = [], nextOn = [] }: Partial<NginxConfig>): Exclusion | null {
   const counted = servers.filter(({ maxFails = 1 }) => maxFails > 0)
-  if (counted.length === 0) return null
+  if (counted.length === 0 || servers.length < 2) return null
   const length = counted.reduce((most, { failTimeout = 10 }) => Math.max(most, (failTimeout + 1) * 1e6), 0)
   return {
     length,
