@@ -45,8 +45,8 @@ export function exclusionsOf(service: Service): Exclusion[] {
 function rateOfFullQueues(holder: Holder, load: number): number {
   const { slots, serving, queue, rate } = holder
   const utilization = (load * slotsHeld(holder)) / (serving * slots)
-  if (queue === Infinity || utilization === 0) return 0
-  if (utilization >= 1) return load * rate
+  // An overload does not come by chance. The trials show it, or the bound on its fault covers it.
+  if (queue === Infinity || utilization === 0 || utilization >= 1) return 0
   return load * rate * pow(utilization, queue) * Math.min(1, gammaP(slots, slots * utilization) / (1 - utilization))
 }
 
@@ -72,10 +72,10 @@ function rateOfExclusions(
   return ofRuns(single, inTime) + ofRuns(refused, Math.max(inTime, 0.5)) + ofOutliers
 }
 
-/** A Poisson count is seldom two standard deviations too low. At most, all failures belong to the state in question. */
+/** A Poisson count is seldom two standard deviations too low. It is not known to which state the failures belong. */
 function measuredFailures({ service }: Holder, { length, latenciesOf }: Simulated): Range {
-  const { failedAttempts: count, share } = latenciesOf(service)
-  return { least: (count * share) / length, most: (count + 2 * Math.sqrt(count) + MOST_MISSED) / length }
+  const count = latenciesOf(service).failedAttempts
+  return { least: count / length, most: (count + 2 * Math.sqrt(count) + MOST_MISSED) / length }
 }
 
 /**

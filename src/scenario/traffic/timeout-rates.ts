@@ -30,8 +30,12 @@ function rateOfHoldUps(scenario: Scenario, holder: Holder, simulated: Simulated)
   const { load } = simulated
   const works = orderedSteps(scenario, holder)
   const untilFull = ((holder.queue + holder.slots) * holder.serving) / (load * holder.rate)
+  // A shorter one fails only requests that are about to time out, which the tail of the queue covers.
+  const shortest = holder.timeout / 8
   const rates = exposedTo({ ...holder, works, queue: Infinity }, simulated, 'failure').flatMap(({ share, leastOf }) =>
-    works.map(work => share * work.rate * survival(work.length, Math.min(leastOf(work), untilFull))),
+    works.map(
+      work => share * work.rate * survival(work.length, Math.min(Math.max(leastOf(work), shortest), untilFull)),
+    ),
   )
   return load * sum(rates)
 }
