@@ -39,9 +39,9 @@ async function run(system, trials, seed, traffic = 'horizon: 2m\ntraffic: full')
   return (await runStudy(loadScenario(text, 'a.yaml').scenario, { workers: 1, seed })).expectations[0]
 }
 
-async function verdictsOf(system, traffic?) {
+async function verdictsOf(system, trials = sized(3, 10), traffic?) {
   const all = new Set()
-  for (let seed = 1; seed <= sized(1, 6); seed++) all.add((await run(system, sized(3, 10), `${seed}`, traffic)).verdict)
+  for (let seed = 1; seed <= sized(1, 6); seed++) all.add((await run(system, trials, `${seed}`, traffic)).verdict)
   return all
 }
 
@@ -152,7 +152,7 @@ describe('a target that a few trials seem to meet', () => {
 
   it('does not pass in a sample either', async () => {
     const sample = 'horizon: 1h\ntraffic: { sampled: { requests: 20000 } }'
-    expect(await verdictsOf({ network: LOSS }, sample)).not.toContain('pass')
+    expect(await verdictsOf({ network: LOSS }, 3, sample)).not.toContain('pass')
   })
 
   it.each([
@@ -170,6 +170,6 @@ describe('a target that a few trials seem to meet', () => {
     ['only the links of other requests lose messages', { network: LOSS_OF_CALLS }],
     ['it takes three lost health checks', { network: LOSS, policy: 'haproxy, health-check: { haproxy: {} }' }],
   ])('passes if %s', async (_, system) => {
-    expect(await verdictsOf(system)).toEqual(new Set(['pass']))
+    expect(await verdictsOf(system, 10)).toEqual(new Set(['pass']))
   })
 })
