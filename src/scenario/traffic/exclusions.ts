@@ -7,7 +7,7 @@ import { silenceUntilSuspicion } from '../resolve/warmup.js'
 import type { Scenario, Service, Workload } from '../scenario.js'
 import { balancerInUse } from '../services/keeps-log.js'
 import { detectionTime } from './balancer-times.js'
-import { chanceOfError, chanceOfNoAnswer, chanceOfTimeout } from './failed-attempts.js'
+import { chanceOfError, chanceOfNoAnswer, chanceOfTimeout, mayBeFarTooHigh } from './failed-attempts.js'
 import { type Holder, holdersIn, slotsHeld } from './long-work.js'
 import { policyTraits } from './policy-traits.js'
 import { MOST_MISSED } from './queue-tails.js'
@@ -45,7 +45,7 @@ export function exclusionsOf(service: Service): Exclusion[] {
 function rateOfFullQueues(holder: Holder, load: number): number {
   const { slots, serving, queue, rate } = holder
   const utilization = (load * slotsHeld(holder)) / (serving * slots)
-  // An overload does not come by chance. The trials show it, or the bound on its fault covers it.
+  // An overload is not a matter of chance. The trials show it, or the bound on its fault covers it.
   if (queue === Infinity || utilization === 0 || utilization >= 1) return 0
   return load * rate * pow(utilization, queue) * Math.min(1, gammaP(slots, slots * utilization) / (1 - utilization))
 }
@@ -72,18 +72,18 @@ function rateOfExclusions(
   return ofRuns(single, inTime) + ofRuns(refused, Math.max(inTime, 0.5)) + ofOutliers
 }
 
-/** A Poisson count is seldom two standard deviations too low. It is not known to which state the failures belong. */
-function measuredFailures({ service }: Holder, { length, latenciesOf }: Simulated): Range {
-  const count = latenciesOf(service).failedAttempts
-  return { least: count / length, most: (count + 2 * Math.sqrt(count) + MOST_MISSED) / length }
-}
+/** A Poisson count is seldom two standard deviations too low. It is not known to which state its events belong. */
+const measuredRate = (count: number, length: number): Range => ({
+  least: count / length,
+  most: (count + 2 * Math.sqrt(count) + MOST_MISSED) / length,
+})
 
 /**
  * The formulas may count too many failures, and the simulations count those of faults too. So the smaller figure holds. At
  * most, all failures are at one member.
  */
 function exclusionsByChance(scenario: Scenario, holder: Holder, simulated: Simulated, rule: Exclusion): Range {
-  const { load } = simulated
+  const { load, length, latenciesOf } = simulated
   const rateOf = (workload: Workload): number =>
     ((load * workload.rate) / SECOND) *
     (chanceOfTimeout(scenario, workload, holder.slowdown) +
@@ -91,15 +91,23 @@ function exclusionsByChance(scenario: Scenario, holder: Holder, simulated: Simul
   const single = sum(scenario.workloads.filter(one => one.service === holder.service && one.rate > 0).map(rateOf))
   const own = scenario.services[holder.service].whenFull === 'refuse' ? [holder] : []
   const refusing = rule.countsErrorAnswers ? [holder, ...calleesOf(scenario, holder)] : own
-  const refused = sum(refusing.map(one => rateOfFullQueues(one, load)))
-  const upTo = (measured: number, atOneMember: number): number =>
+  const refusedUpTo = (end: keyof Range): number =>
+    sum(
+      refusing.map(one =>
+        Math.min(rateOfFullQueues(one, load), measuredRate(latenciesOf(one.service).overflows, length)[end]),
+      ),
+    )
+  const upTo = (end: keyof Range, measured: number, atOneMember: number): number =>
     rateOfExclusions(rule, holder, load, {
       single: Math.min(single, measured),
-      refused: Math.min(refused, measured),
+      refused: refusedUpTo(end),
       failing: Math.min(single, measured * atOneMember) / (load * holder.rate),
     })
-  const { least, most } = measuredFailures(holder, simulated)
-  return { least: upTo(least, 1), most: upTo(most, holder.serving) }
+  const { least, most } = measuredRate(latenciesOf(holder.service).failedAttempts, length)
+  return {
+    least: upTo('least', mayBeFarTooHigh(scenario, holder.service) ? 0 : least, 1),
+    most: upTo('most', most, holder.serving),
+  }
 }
 
 export function exclusionsByRequests(
@@ -110,7 +118,7 @@ export function exclusionsByRequests(
   spare: number,
 ): ExclusionCause {
   const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated, rule.countsErrorAnswers)
-  const { most } = measuredFailures(holder, simulated)
+  const { most } = measuredRate(simulated.latenciesOf(holder.service).failedAttempts, simulated.length)
   // A request of a long class may time out at one member after the other. Those are mostly not slow.
   const well = holdersIn(scenario).find(one => one.service === holder.service)!
   const ofOneRequest = spare > 0 && rule.failures === 1 ? rateOfTooLong(well.works, simulated.load, spare + 1) : 0

@@ -8,6 +8,7 @@ import { pow, sum } from '../../base/numerics/index.js'
 import { remembered } from '../remembered.js'
 import type { LinkClass, Scenario, Workload } from '../scenario.js'
 import type { Call } from '../services/calls.js'
+import { calledBy } from './fallbacks.js'
 import { timeoutOf } from './long-work.js'
 import { linksOfAttempts, waitsOfWrites } from './request-links.js'
 import { longestRequest, waitBefore } from './retries.js'
@@ -150,3 +151,11 @@ export function chanceOfError(scenario: Scenario, workload: Workload): number {
     return Math.min(1, errors.reduce((a, b) => Math.max(a, b), 0) + sum(ofCalls))
   })
 }
+
+/** Whether most requests to service `s` may be spared a call or a link that these chances count. */
+export const mayBeFarTooHigh = (scenario: Scenario, s: number): boolean =>
+  calledBy(scenario, s).some(one => {
+    const { cache, nearest, of, calls } = scenario.services[one]
+    const isSpared = ({ isFallback, needs, requests }: Call): boolean => isFallback === true || needs < requests
+    return (cache ?? nearest ?? of) !== undefined || (calls?.stages.flat().some(isSpared) ?? false)
+  })

@@ -22,11 +22,14 @@ export interface Latencies {
   readonly share: number
   /** The attempts that failed at its members, also those that a retry made good; infinite if they were not counted. */
   readonly failedAttempts: number
+  /** The same for those that found a queue full. */
+  readonly overflows: number
 }
 
 /** What one simulation has counted of a service. */
 interface Attempts {
   readonly attempts?: { readonly members: readonly { readonly failed: number }[] } | null
+  readonly overflows?: number
 }
 
 function merged(histograms: readonly Histogram[]): Histogram {
@@ -55,7 +58,14 @@ export function latenciesIn(
     })
     const failures = pools?.map(one => sum(one[s].attempts?.members.map(({ failed }) => failed) ?? [Infinity]))
     const failedAttempts = sum(failures ?? [Infinity])
-    return { histogram: merged(workloads.map(({ histogram }) => histogram)), workloads, share: 1, failedAttempts }
+    const overflows = sum(pools?.map(one => one[s].overflows ?? 0) ?? [Infinity])
+    return {
+      histogram: merged(workloads.map(({ histogram }) => histogram)),
+      workloads,
+      share: 1,
+      failedAttempts,
+      overflows,
+    }
   }
   return s => (known[s] ??= measure(s))
 }

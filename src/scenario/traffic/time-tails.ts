@@ -19,8 +19,10 @@ export function tailsOfTime(time: Distribution, limit: number): Tails {
   const whole = mean(time)
   const part = limit / PARTS
   return tailsBy(k => {
-    const [from, to] = [(k - 1) * part, k * part]
-    const [most, least] = [survival(time, from), survival(time, to)]
+    const from = (k - 1) * part
+    const to = k * part
+    const most = survival(time, from)
+    const least = survival(time, to)
     if (most === least || whole === Infinity) return most
     const area = whole * (equilibriumSurvival(time, from) - equilibriumSurvival(time, to))
     return Math.max(least, Math.min(most, area / part))

@@ -62,6 +62,10 @@ describe('a target that a few trials seem to meet', () => {
     ],
     ['an error', { policy: NGINX_ON_ERRORS, api: 'errors: 0.0004%' }],
     ['a full queue', { api: 'when-full: refuse', queue: 5, work: '11ms' }],
+    [
+      'a full queue among harmless errors',
+      { api: 'when-full: refuse, errors: 0.1%', queue: 5, work: '11ms', client: RETRYING },
+    ],
     ['a lost call', { network: LOSS_OF_CALLS, call: 'timeout: 5s' }],
     ['a lost call that ends in an error', { network: LOSS_OF_CALLS, policy: NGINX_ON_ERRORS, call: 'timeout: 100ms' }],
     ['an error of a called service', { policy: NGINX_ON_ERRORS, db: 'errors: 0.0004%', call: 'timeout: 5s' }],
