@@ -40,14 +40,25 @@ export interface Exclusion {
   readonly length: number
   /** The fewest failures at one server that cause it. */
   readonly failures: number
+  /** Present only if so many failures are sure to cause it: the least time that it then lasts. */
+  readonly sureFor?: number
   /** If present, successes may come between those failures, and each must follow the last within this time. */
   readonly within?: number
   /** Present if it also compares the success rates of its servers at this interval. One failure can then be enough. */
   readonly comparesEvery?: number
+  /** Present if a share of failures causes it too. */
+  readonly byShare?: ShareOfFailures
   /** Whether an answer with an error is a failure. A timeout and a refused connection always are. */
   readonly countsErrorAnswers: boolean
   /** The most servers that it excludes at once. */
   readonly most: number
+}
+
+export interface ShareOfFailures {
+  readonly share: number
+  readonly window: number
+  /** The fewest requests in a window that counts; absent for an exponential moving average over time. */
+  readonly minimum?: number
 }
 
 /** A penalty that doubles with each failed try, or whose length is not known, counts as at least the first ejection of Envoy. */

@@ -83,11 +83,19 @@ export function openShareOfCall(scenario: Scenario, call: Workload, failing: num
 }
 
 /**
- * A bound on the share of time in which a breaker is open, if `rate` attempts a second fail independently with the
- * chance p. By Chernoff's bound, a share f or more of n attempts fails with a chance of at most rⁿ, where
+ * Attempts fail independently with the chance p. By Chernoff's bound, a share f or more of n attempts fails with a chance
+ * of at most rⁿ. This gives
  *
  *     r = (p / f)^f × ((1 − p) / (1 − f))^(1 − f)
- *
+ */
+export function chernoffBase(p: number, f: number): number {
+  if (p >= f) return 1
+  return f === 1 ? p : pow(p / f, f) * pow((1 - p) / (1 - f), 1 - f)
+}
+
+/**
+ * A bound on the share of time in which a breaker is open, if `rate` attempts a second fail independently with the
+ * chance p, and it opens at the share f. With the r of `chernoffBase`, n attempts open it with a chance of at most rⁿ.
  * A window of time has a Poisson number of earlier attempts with the mean m, so the mean of rⁿ is r × exp(−m (1 − r)).
  * Each attempt may open the breaker. By Markov's inequality, its probes open it again with a chance of at most p / f.
  *
@@ -100,7 +108,7 @@ export function openShareByChance(
   rate: number,
 ): number {
   if (p >= f) return 1
-  const r = f === 1 ? p : pow(p / f, f) * pow((1 - p) / (1 - f), 1 - f)
+  const r = chernoffBase(p, f)
   const chance =
     window.kind === 'attempts'
       ? pow(r, window.size)

@@ -7,27 +7,27 @@ import { silenceUntilSuspicion } from '../resolve/warmup.js'
 import type { Scenario, Service, Workload } from '../scenario.js'
 import { balancerInUse } from '../services/keeps-log.js'
 import { detectionTime } from './balancer-times.js'
-import { chanceOfError, chanceOfNoAnswer, chanceOfTimeout, mayBeFarTooHigh } from './failed-attempts.js'
+import { areChancesClose, chanceOfError, chanceOfNoAnswer, chanceOfTimeout, rateOfOpenings } from './failed-attempts.js'
+import { rateOfShare } from './failure-shares.js'
 import { type Holder, holdersIn, slotsHeld } from './long-work.js'
 import { policyTraits } from './policy-traits.js'
 import { MOST_MISSED } from './queue-tails.js'
 import { calleesOf, ifUnmet, type Rates, rateOfTooLong, timeoutsInRow } from './timeout-rates.js'
 import type { Simulated } from './unseen-stalls.js'
 
-interface Range {
-  readonly least: number
-  readonly most: number
-}
-
 export interface ExclusionCause {
   readonly length: number
   /** By failures that have nothing to do with each other. */
-  readonly byChance: Range
+  readonly byChance: number
+  /** The least rate and length of those, as far as the rule and the chances are known that well. */
+  readonly sure: { readonly rate: number; readonly length: number }
   /** By a member or a link that stalls. */
   readonly byStalls: Rates
   /** The unmet occasions on which more members are excluded together than the service can spare. */
   readonly ofSeveral: number
 }
+
+const NOT_SURE: ExclusionCause['sure'] = { rate: 0, length: 0 }
 
 /** The rules of the policy and of the health check. */
 export function exclusionsOf(service: Service): Exclusion[] {
@@ -50,64 +50,89 @@ function rateOfFullQueues(holder: Holder, load: number): number {
   return load * rate * pow(utilization, queue) * Math.min(1, gammaP(slots, slots * utilization) / (1 - utilization))
 }
 
-/** A normal value lies 1.9 standard deviations below its mean with this chance. That is the default of Envoy and gRPC. */
-const CHANCE_OF_OUTLIER = 0.03
+/** Failed attempts in a microsecond. */
+interface Failures {
+  /** Those that have nothing to do with each other. */
+  readonly single: number
+  readonly refused: number
+  /** The chance of a single one at the member that has them. */
+  readonly failing: number
+}
 
 /**
  * A failure excludes its member if the k − 1 before it came in time. For a rule on failures in a row, each of those has
  * the chance of a failure. A queue that is full refuses the next attempt with a chance of at most a half.
  *
- * @param failing the chance that an attempt fails at that member
+ * @param rate the attempts at one member in a microsecond
  */
-function rateOfExclusions(
-  { failures, within, comparesEvery }: Exclusion,
-  { serving, rate }: Holder,
-  load: number,
-  { single, refused, failing }: { readonly single: number; readonly refused: number; readonly failing: number },
+function rateOfRuns({ failures, within }: Exclusion, { single, refused, failing }: Failures, rate: number): number {
+  if (failures === Infinity) return 0
+  const inTime = Math.min(1, within === undefined ? failing : failing * rate * within)
+  return single * pow(inTime, failures - 1) + refused * pow(Math.max(inTime, 0.5), failures - 1)
+}
+
+/** A normal value lies 1.9 standard deviations below its mean with this chance. That is the default of Envoy and gRPC. */
+const CHANCE_OF_OUTLIER = 0.03
+
+/** Each balancer judges a member by its own attempts. Fewer of them vary more, and a member may get only half of its part. */
+function rateOfBadShares(
+  scenario: Scenario,
+  holder: Holder,
+  rule: Exclusion,
+  failures: Failures,
+  rate: number,
 ): number {
-  const inTime = Math.min(1, within === undefined ? failing : (failing * load * rate * within) / serving)
-  const ofRuns = (rateOfFirst: number, next: number): number =>
-    failures === Infinity ? 0 : rateOfFirst * pow(next, failures - 1)
-  const ofOutliers = comparesEvery ? Math.min(single + refused, (CHANCE_OF_OUTLIER * serving) / comparesEvery) : 0
-  return ofRuns(single, inTime) + ofRuns(refused, Math.max(inTime, 0.5)) + ofOutliers
+  const { byShare, comparesEvery } = rule
+  const { instances = 1 } = balancerInUse(scenario.services[holder.service])!
+  const failing = Math.min(1, failures.failing + failures.refused / (rate * holder.serving))
+  const ofThreshold = byShare ? rateOfShare(byShare, failing, rate / instances / 2, scenario.horizon) : 0
+  const ofOutliers = comparesEvery ? CHANCE_OF_OUTLIER / comparesEvery : 0
+  return Math.min(failures.single + failures.refused, instances * holder.serving * (ofThreshold + ofOutliers))
 }
 
 /** A Poisson count is seldom two standard deviations too low. It is not known to which state its events belong. */
-const measuredRate = (count: number, length: number): Range => ({
-  least: count / length,
-  most: (count + 2 * Math.sqrt(count) + MOST_MISSED) / length,
-})
+const withMissed = (count: number): number => count + 2 * Math.sqrt(count) + MOST_MISSED
+
+const workloadsAt = ({ workloads }: Scenario, { service }: Holder): Workload[] =>
+  workloads.filter(one => one.service === service && one.rate > 0)
 
 /**
  * The formulas may count too many failures, and the simulations count those of faults too. So the smaller figure holds. At
  * most, all failures are at one member.
  */
-function exclusionsByChance(scenario: Scenario, holder: Holder, simulated: Simulated, rule: Exclusion): Range {
-  const { load, length, latenciesOf } = simulated
+function exclusionsByChance(
+  scenario: Scenario,
+  holder: Holder,
+  { load, length, latenciesOf }: Simulated,
+  rule: Exclusion,
+): Pick<ExclusionCause, 'byChance' | 'sure'> {
   const rateOf = (workload: Workload): number =>
     ((load * workload.rate) / SECOND) *
     (chanceOfTimeout(scenario, workload, holder.slowdown) +
       (rule.countsErrorAnswers ? chanceOfError(scenario, workload) : 0))
-  const single = sum(scenario.workloads.filter(one => one.service === holder.service && one.rate > 0).map(rateOf))
-  const own = scenario.services[holder.service].whenFull === 'refuse' ? [holder] : []
+  const single = sum(workloadsAt(scenario, holder).map(rateOf))
+  const service = scenario.services[holder.service]
+  const own = service.whenFull === 'refuse' ? [holder] : []
   const refusing = rule.countsErrorAnswers ? [holder, ...calleesOf(scenario, holder)] : own
-  const refusedUpTo = (end: keyof Range): number =>
-    sum(
-      refusing.map(one =>
-        Math.min(rateOfFullQueues(one, load), measuredRate(latenciesOf(one.service).overflows, length)[end]),
-      ),
-    )
-  const upTo = (end: keyof Range, measured: number, atOneMember: number): number =>
-    rateOfExclusions(rule, holder, load, {
+  const failuresUpTo = (limit: (count: number) => number, atOneMember: number): Failures => {
+    const measured = limit(latenciesOf(holder.service).failedAttempts) / length
+    const refusedBy = (one: Holder): number =>
+      Math.min(rateOfFullQueues(one, load), limit(latenciesOf(one.service).overflows) / length)
+    return {
       single: Math.min(single, measured),
-      refused: refusedUpTo(end),
+      refused: sum(refusing.map(refusedBy)),
       failing: Math.min(single, measured * atOneMember) / (load * holder.rate),
-    })
-  const { least, most } = measuredRate(latenciesOf(holder.service).failedAttempts, length)
-  return {
-    least: upTo('least', mayBeFarTooHigh(scenario, holder.service) ? 0 : least, 1),
-    most: upTo('most', most, holder.serving),
+    }
   }
+  const rate = (load * holder.rate) / holder.serving
+  const most = failuresUpTo(withMissed, holder.serving)
+  const byChance = rateOfRuns(rule, most, rate) + rateOfBadShares(scenario, holder, rule, most, rate)
+  if (rule.sureFor === undefined || !areChancesClose(scenario, holder.service)) return { byChance, sure: NOT_SURE }
+  const least = failuresUpTo(count => count, 1)
+  // Refusals may come one at a time, and a passed health check may end an exclusion at once.
+  const refused = rule.failures === 1 ? least.refused : 0
+  const sureFor = service.balancer?.check === undefined ? rule.sureFor : 0
+  return { byChance, sure: { rate: rateOfRuns(rule, { ...least, refused }, rate), length: sureFor } }
 }
 
 export function exclusionsByRequests(
@@ -118,15 +143,18 @@ export function exclusionsByRequests(
   spare: number,
 ): ExclusionCause {
   const { atOne, atAll } = timeoutsInRow(scenario, holder, simulated, rule.countsErrorAnswers)
-  const { most } = measuredRate(simulated.latenciesOf(holder.service).failedAttempts, simulated.length)
+  const most = withMissed(simulated.latenciesOf(holder.service).failedAttempts) / simulated.length
   // A request of a long class may time out at one member after the other. Those are mostly not slow.
   const well = holdersIn(scenario).find(one => one.service === holder.service)!
   const ofOneRequest = spare > 0 && rule.failures === 1 ? rateOfTooLong(well.works, simulated.load, spare + 1) : 0
+  const openings = rule.countsErrorAnswers
+    ? workloadsAt(scenario, holder).map(one => rateOfOpenings(scenario, one))
+    : []
   return {
     length: rule.length,
-    byChance: exclusionsByChance(scenario, holder, simulated, rule),
+    ...exclusionsByChance(scenario, holder, simulated, rule),
     byStalls: { all: Math.min(most, atOne.all), unmet: Math.min(most, atOne.unmet) },
-    ofSeveral: atAll.unmet + ifUnmet(ofOneRequest, simulated.length),
+    ofSeveral: atAll.unmet + ifUnmet(ofOneRequest, simulated.length) + Math.min(most, sum(openings)),
   }
 }
 
@@ -148,7 +176,7 @@ export function falseAlarms(scenario: Scenario, { service, serving }: Holder): E
     const ofLosses = pow(link.loss, Math.max(1, Math.ceil(slack / heartbeat)))
     rates.push((ofLosses + survival(link.latency, quantile(link.latency, 0) + slack)) / heartbeat)
   }
-  const rate = serving * sum(rates)
-  const byChance = { least: rate, most: rate }
-  return rate > 0 ? [{ length: detectionTime(balancer), byChance, byStalls: { all: 0, unmet: 0 }, ofSeveral: 0 }] : []
+  const byChance = serving * sum(rates)
+  if (byChance === 0) return []
+  return [{ length: detectionTime(balancer), byChance, sure: NOT_SURE, byStalls: { all: 0, unmet: 0 }, ofSeveral: 0 }]
 }

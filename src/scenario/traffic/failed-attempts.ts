@@ -8,6 +8,7 @@ import { pow, sum } from '../../base/numerics/index.js'
 import { remembered } from '../remembered.js'
 import type { LinkClass, Scenario, Workload } from '../scenario.js'
 import type { Call } from '../services/calls.js'
+import { openShareOfCall } from './breakers.js'
 import { calledBy } from './fallbacks.js'
 import { timeoutOf } from './long-work.js'
 import { linksOfAttempts, waitsOfWrites } from './request-links.js'
@@ -107,10 +108,16 @@ class AttemptTimes {
   }
 }
 
-const known = new WeakMap<Scenario, { times: Map<number, AttemptTimes>; errors: Map<Workload, number> }>()
+interface Known {
+  readonly times: Map<number, AttemptTimes>
+  readonly errors: Map<Workload, number>
+  readonly openings: Map<Workload, number>
+}
 
-function knownOf(scenario: Scenario) {
-  if (!known.has(scenario)) known.set(scenario, { times: new Map(), errors: new Map() })
+const known = new WeakMap<Scenario, Known>()
+
+function knownOf(scenario: Scenario): Known {
+  if (!known.has(scenario)) known.set(scenario, { times: new Map(), errors: new Map(), openings: new Map() })
   return known.get(scenario)!
 }
 
@@ -132,30 +139,73 @@ export function chanceOfTimeout(scenario: Scenario, workload: Workload, slowdown
   return Math.min(1, ofConnecting + ofAnswer)
 }
 
+/** The calls whose failure fails a request, and how many of each it makes on average. */
+function neededCalls(scenario: Scenario, workload: Workload): { readonly call: Workload; readonly count: number }[] {
+  const stages = scenario.services[workload.service].calls?.stages.flat() ?? []
+  return onwardWorkloads(scenario, workload).flatMap((w, i) => {
+    const call = scenario.workloads[w]
+    const { share = 1, requests = 1, optional = false } = stages[i] ?? {}
+    return optional || (call.hasFallback && !call.forwarded) ? [] : { call, count: share * requests }
+  })
+}
+
+/** @param time what is left for the attempt, if that is less than its timeout */
+const chanceOfFailure = (scenario: Scenario, call: Workload, time = Infinity): number =>
+  Math.min(1, chanceOfTimeout(scenario, call, Math.max(1, timeoutOf(call) / time)) + chanceOfError(scenario, call))
+
+/**
+ * The spent tokens of a budget are like the work in a queue whose utilization ρ is the ratio of retries to new tokens.
+ * In an M/M/1 queue, which varies more, k or more are spent with the chance ρᵏ.
+ */
+function chanceOfNoToken({ retryBudget, retries }: Workload, failing: number): number {
+  if (retryBudget === undefined || failing === 0) return 0
+  const retriesOfRequest = failing * Math.min(retries, 1 / (1 - failing))
+  return pow(Math.min(1, retriesOfRequest / retryBudget.share), Math.floor(retryBudget.burst))
+}
+
+/** A retry needs a token, and has only the time that earlier timeouts and waits may have left. A request keeps its class. */
+function chanceOfAllFailing(scenario: Scenario, call: Workload): number {
+  const { retries, classes, backOff, timeout, queueTimeout = 0 } = call
+  const first = chanceOfFailure(scenario, call)
+  if (classes !== undefined) return first
+  const denied = chanceOfNoToken(call, first)
+  let reaching = first
+  let ofDenied = 0
+  let left = call.deadline ?? Infinity
+  for (let retry = 0; retry < retries; retry++) {
+    left -= timeout + queueTimeout + (backOff ? waitBefore(backOff, retry) : 0)
+    if (left <= 0) break
+    ofDenied += reaching * denied
+    reaching *= (1 - denied) * chanceOfFailure(scenario, call, left)
+  }
+  return ofDenied + reaching
+}
+
 /** The chance of an answer with an error: of the service itself, or after a call that it needs has failed in all its attempts. */
 export function chanceOfError(scenario: Scenario, workload: Workload): number {
   return remembered(knownOf(scenario).errors, workload, () => {
-    const { errors = [], calls } = scenario.services[workload.service]
-    const stages = calls?.stages.flat() ?? []
-    const ofCalls = onwardWorkloads(scenario, workload).map((w, i) => {
-      const call = scenario.workloads[w]
-      const { share = 1, requests = 1, optional = false } = stages[i] ?? {}
-      if (optional || (call.hasFallback && !call.forwarded)) return 0
-      const failing = Math.min(1, chanceOfTimeout(scenario, call) + chanceOfError(scenario, call))
-      // Retries need time before the deadline, and a request keeps its class.
-      const attempts = call.classes
-        ? 1
-        : Math.min(1 + call.retries, Math.ceil((call.deadline ?? Infinity) / call.timeout))
-      return share * requests * pow(failing, attempts)
-    })
+    const { errors = [] } = scenario.services[workload.service]
+    const ofCalls = neededCalls(scenario, workload).map(({ call, count }) => count * chanceOfAllFailing(scenario, call))
     return Math.min(1, errors.reduce((a, b) => Math.max(a, b), 0) + sum(ofCalls))
   })
 }
 
-/** Whether most requests to service `s` may be spared a call or a link that these chances count. */
-export const mayBeFarTooHigh = (scenario: Scenario, s: number): boolean =>
-  calledBy(scenario, s).some(one => {
+/** How often in a microsecond such failures open the breaker of a call that a workload needs. Errors then come in a row. */
+export function rateOfOpenings(scenario: Scenario, workload: Workload): number {
+  const ofOwn = (call: Workload): number =>
+    call.breaker
+      ? openShareOfCall(scenario, call, chanceOfFailure(scenario, call), call.rate) / call.breaker.openFor
+      : 0
+  return remembered(knownOf(scenario).openings, workload, () =>
+    sum(neededCalls(scenario, workload).map(({ call }) => ofOwn(call) + rateOfOpenings(scenario, call))),
+  )
+}
+
+/** Whether all requests to service `s` take the same steps, and no retry makes up for one. Only then are these chances close. */
+export const areChancesClose = (scenario: Scenario, s: number): boolean =>
+  calledBy(scenario, s).every(one => {
     const { cache, nearest, of, calls } = scenario.services[one]
-    const isSpared = ({ isFallback, needs, requests }: Call): boolean => isFallback === true || needs < requests
-    return (cache ?? nearest ?? of) !== undefined || (calls?.stages.flat().some(isSpared) ?? false)
+    const isPlain = ({ isFallback, needs, requests, workload }: Call): boolean =>
+      isFallback !== true && needs === requests && scenario.workloads[workload].retries === 0
+    return (cache ?? nearest ?? of) === undefined && (calls?.stages.flat().every(isPlain) ?? true)
   })

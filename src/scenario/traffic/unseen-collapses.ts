@@ -51,13 +51,13 @@ function byExclusions(scenario: Scenario, holder: Holder, simulated: Simulated):
     .filter(({ most }) => most > spare)
     .map(rule => exclusionsByRequests(scenario, holder, simulated, rule, spare))
   const causes = [...byRequests, ...falseAlarms(scenario, holder)]
-  const chanceOfOthers = (rateOf: (cause: ExclusionCause) => number): number =>
-    spare === 0 ? 1 : gammaP(spare, sum(causes.map(cause => rateOf(cause) * cause.length)))
-  const ifLeast = chanceOfOthers(({ byChance }) => byChance.least)
-  const ifMost = chanceOfOthers(({ byChance, byStalls }) => byChance.most + byStalls.all)
-  const areChancesMet = sum(causes.map(({ byChance }) => byChance.least)) * ifLeast * length >= SEEN
+  const chanceOfOthers = (meanOf: (cause: ExclusionCause) => number): number =>
+    spare === 0 ? 1 : gammaP(spare, sum(causes.map(meanOf)))
+  const ifLeast = chanceOfOthers(({ sure }) => sure.rate * sure.length)
+  const ifMost = chanceOfOthers(one => (one.byChance + one.byStalls.all) * one.length)
+  const areChancesMet = sum(causes.map(({ sure }) => sure.rate)) * ifLeast * length >= SEEN
   const shares = causes.map(({ byChance, byStalls, ofSeveral, length: exclusion }) => {
-    const rate = (byStalls.unmet + (areChancesMet ? 0 : byChance.most)) * ifMost + ofSeveral
+    const rate = (byStalls.unmet + (areChancesMet ? 0 : byChance)) * ifMost + ofSeveral
     const overload = needed > 1 ? lengthOfOverload(scenario, holder.service, exclusion) : 0
     return Math.min(MOST_MISSED / length, rate) * Math.max(ROUNDS * exclusion, overload)
   })

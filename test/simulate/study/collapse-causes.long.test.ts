@@ -11,6 +11,7 @@ const LOSS_OF_CALLS = `${LOSS}, clients: { loss: 0% }`
 const LATE = `default: { latency: ${rarely('1ms', '1500ms')} }`
 const NGINX_ON_ERRORS = '{ nginx: { next-on: [error, timeout, 500, 503] } }'
 const ENVOY = '{ envoy: { outliers: { max-ejected: 50% } } }'
+const BY_SHARE = 'failure-percentage: true, failure-threshold: 4%, failure-hosts: 2'
 const RETRYING = 'timeout: 1s, retries: 4, retry-budget: 30%'
 
 /** By default, two members behind nginx are busy for 70% of the time. */
@@ -68,6 +69,29 @@ describe('a target that a few trials seem to meet', () => {
     ],
     ['a lost call', { network: LOSS_OF_CALLS, call: 'timeout: 5s' }],
     ['a lost call that ends in an error', { network: LOSS_OF_CALLS, policy: NGINX_ON_ERRORS, call: 'timeout: 100ms' }],
+    ...[
+      ['whose retry would come after the deadline', 'deadline: 120ms, back-off: 50ms'],
+      ['whose retry has too little time', 'deadline: 100.5ms'],
+    ].map(([which, limits]) => [
+      `a lost call ${which}`,
+      { network: LOSS_OF_CALLS, policy: NGINX_ON_ERRORS, call: `timeout: 100ms, retries: 1, ${limits}` },
+    ]),
+    [
+      'an error that finds the budget of retries empty',
+      {
+        policy: NGINX_ON_ERRORS,
+        db: 'errors: 0.1%',
+        call: 'timeout: 5s, retries: 3, retry-budget: { share: 20%, burst: 1 }',
+      },
+    ],
+    [
+      'a breaker that opens by chance',
+      {
+        policy: NGINX_ON_ERRORS,
+        db: 'errors: 0.2%',
+        call: 'timeout: 5s, retries: 5, circuit-breaker: { failures: 100%, window: 2, open-for: 100ms, probes: 1 }',
+      },
+    ],
     ['an error of a called service', { policy: NGINX_ON_ERRORS, db: 'errors: 0.0004%', call: 'timeout: 5s' }],
     [
       'three lost messages',
@@ -75,6 +99,43 @@ describe('a target that a few trials seem to meet', () => {
     ],
     ['errors in a row at Envoy', { policy: ENVOY, api: 'errors: 8%', client: RETRYING }],
     ['errors in a row at Finagle', { policy: 'finagle', api: 'errors: 8%', client: RETRYING }],
+    [
+      'a low success rate at Finagle',
+      {
+        policy: '{ finagle: { accrual: success-rate, failures: 50, window: 3s } }',
+        api: 'errors: 7%',
+        client: 'timeout: 1s, retries: 6, retry-budget: 40%',
+      },
+    ],
+    ['an error of the first request at Finagle', { policy: 'finagle', api: 'errors: 1%', client: RETRYING }],
+    [
+      'a share of errors at Envoy',
+      {
+        policy: `{ envoy: { outliers: { max-ejected: 50%, consecutive-5xx: 0, ${BY_SHARE} } } }`,
+        api: 'errors: 2%',
+        client: RETRYING,
+      },
+    ],
+    [
+      'a share of errors at gRPC',
+      { policy: `{ grpc: { policy: round_robin, outliers: { ${BY_SHARE} } } }`, api: 'errors: 2%', client: RETRYING },
+    ],
+    [
+      'lost connections in a row at HAProxy',
+      {
+        network: 'default: { loss: 0.1% }',
+        policy: 'haproxy, health-check: { haproxy: { observe: layer4, error-limit: 2, on-error: mark-down, rise: 5 } }',
+        client: RETRYING,
+      },
+    ],
+    [
+      'errors that HAProxy must see several times',
+      {
+        policy: 'haproxy, health-check: { haproxy: { observe: layer7, error-limit: 1, inter: 100ms, downinter: 5s } }',
+        api: 'errors: 0.6%',
+        client: RETRYING,
+      },
+    ],
     [
       'errors in a row at Linkerd',
       { policy: '{ linkerd: { breaker: { failures: 3, least: 10s } } }', api: 'errors: 1.5%', client: RETRYING },
@@ -167,6 +228,15 @@ describe('a target that a few trials seem to meet', () => {
       'a retry makes up for a lost call',
       { network: LOSS_OF_CALLS, policy: NGINX_ON_ERRORS, call: 'timeout: 100ms, retries: 1' },
     ],
+    [
+      'that retry has time and a budget',
+      {
+        network: LOSS_OF_CALLS,
+        policy: NGINX_ON_ERRORS,
+        call: 'timeout: 100ms, retries: 1, back-off: 50ms, deadline: 200ms, retry-budget: 10%',
+      },
+    ],
+    ['errors are far too rare for Finagle', { policy: 'finagle', api: 'errors: 0.001%' }],
     [
       'the call that fails is optional',
       { policy: NGINX_ON_ERRORS, db: 'errors: 0.0004%', call: 'timeout: 5s, optional: true' },

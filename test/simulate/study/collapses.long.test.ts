@@ -85,12 +85,18 @@ describe.each([
   it('raises the upper bound by its harm or more', async () => {
     const harm = ((await run(at(SHARE.common), sized(8, 40), 'harm')).observed.value * SHARE.rare) / SHARE.common
     expect(harm).toBeGreaterThan((200 * SHARE.rare) / 100)
+    let measured = 0
     for (let seed = 0; seed < sized(1, 5); seed++) {
       const upperBound = async (share): Promise<number> => (await run(at(share), 2, `${seed}`)).observed.high
-      const allowance = (await upperBound(2 * SHARE.rare)) - (await upperBound(SHARE.rare))
+      const higher = await upperBound(2 * SHARE.rare)
+      // Two trials may leave so many other doubts that the bound cannot rise.
+      if (higher === 1) continue
+      const allowance = higher - (await upperBound(SHARE.rare))
+      measured++
       expect(allowance / harm).toBeGreaterThan(1)
       expect(allowance / harm).toBeLessThan(20)
     }
+    expect(measured).toBeGreaterThanOrEqual(sized(1, 3))
   })
 })
 

@@ -27,12 +27,19 @@ function ejectionOf(outliers: EnvoyOutlierConfig, hosts: number): Exclusion {
   const { consecutive5xx = 5, consecutiveGateway = 0, consecutiveLocalOrigin = 5, splitLocalOrigin } = outliers
   const { successRate = true, localOriginSuccessRate = true, successRateHosts = 5 } = outliers
   const { baseEjection = 30e6, maxEjected = 10, alwaysEjectOne } = outliers
+  const { failurePercentage, localOriginFailurePercentage } = outliers
+  const { failureHosts = 5, failureThreshold = 85, failureRequests = 50 } = outliers
+  const window = intervalOf(outliers)
   const counts = [consecutive5xx, consecutiveGateway, splitLocalOrigin ? consecutiveLocalOrigin : 0]
   const compares = (successRate || (splitLocalOrigin === true && localOriginSuccessRate)) && hosts >= successRateHosts
+  const hasThreshold = (failurePercentage === true || localOriginFailurePercentage === true) && hosts >= failureHosts
+  const failures = Math.min(...counts.filter(count => count > 0))
   return {
     length: baseEjection,
-    failures: Math.min(...counts.filter(count => count > 0)),
-    ...(compares && { comparesEvery: intervalOf(outliers) }),
+    failures,
+    ...(failures === consecutive5xx && !splitLocalOrigin && { sureFor: baseEjection }),
+    ...(compares && { comparesEvery: window }),
+    ...(hasThreshold && { byShare: { share: failureThreshold / 100, window, minimum: failureRequests } }),
     countsErrorAnswers: true,
     most: Math.max(Math.floor((maxEjected * hosts) / 100), alwaysEjectOne ? 1 : 0),
   }

@@ -1,7 +1,7 @@
 import { choice, oneOf, real, time, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
-import { afterFailuresInRow, BY_RESPONSES } from '../traits.js'
 import { finagle } from './finagle.js'
+import { finagleTraits } from './traits.js'
 
 const accrual = 'Finagle, liveness/FailureAccrualPolicy.scala'
 const band = 'Finagle, loadbalancer/Balancers.scala'
@@ -10,15 +10,7 @@ const slice = 'Finagle, loadbalancer/aperture/DeterministicAperture.scala'
 export const describedFinagle = described(finagle, {
   about: 'Finagle’s power of two choices',
   source: 'Finagle, finagle-core/src/main/scala/com/twitter/finagle/loadbalancer',
-  traits: ({ servers = [], maxEffort, accrual: rule, failures = 5, leastDead }) => ({
-    ...BY_RESPONSES,
-    runTimeWeights: 'ignored',
-    runsInClient: true,
-    retries: maxEffort === 0 ? 'elsewhere' : 'anywhere',
-    isProduct: true,
-    // If all servers are dead, it asks one of them.
-    exclusion: rule === 'none' ? null : { ...afterFailuresInRow(failures, leastDead), most: servers.length - 1 },
-  }),
+  traits: finagleTraits,
   options: {
     load: choice(['least-loaded', 'peak-ewma'], 'least-loaded', 'what is compared', 'Finagle, LoadBalancerFactory'),
     decay: time(

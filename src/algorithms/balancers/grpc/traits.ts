@@ -13,13 +13,16 @@ const OF_POLICY: Record<GrpcConfig['policy']['by'], Partial<PolicyTraits>> = {
 /** gRPC has no rule for failures in a row, and rounds the number of servers that it may eject up. */
 function ejectionOf(outliers: GrpcOutlierConfig, servers: number): Exclusion | null {
   const { baseEjection = 30e6, maxEjected = 10, successRate, successRateHosts = 5 } = outliers
-  const { failurePercentage, failureHosts = 5 } = outliers
+  const { failurePercentage, failureHosts = 5, failureThreshold = 85, failureRequests = 50 } = outliers
+  const window = grpcIntervalOf(outliers)
   const compares = successRate === true && servers >= successRateHosts
-  if (!compares && !(failurePercentage && servers >= failureHosts)) return null
+  const hasThreshold = failurePercentage === true && servers >= failureHosts
+  if (!compares && !hasThreshold) return null
   return {
     length: baseEjection,
     failures: Infinity,
-    ...(compares && { comparesEvery: grpcIntervalOf(outliers) }),
+    ...(compares && { comparesEvery: window }),
+    ...(hasThreshold && { byShare: { share: failureThreshold / 100, window, minimum: failureRequests } }),
     countsErrorAnswers: true,
     most: Math.ceil((maxEjected * servers) / 100),
   }

@@ -53,7 +53,7 @@ export interface HealthCheck<C, S> {
   hear(config: C, state: S, result: CheckResult, stream: Stream): Verdict
   /** Whether the product judges a server by its requests too. */
   observes?(config: C): boolean
-  /** What timeouts and errors of requests then lead to; null if it sees only their connections. */
+  /** What failed requests then lead to; null if they never take a server down. */
   exclusion?(config: C): Exclusion | null
   /** Called at the end of each attempt if it does. `wait` is then the longest time to the next check. Null if nothing changes. */
   observe?(config: C, state: S, ending: Ending): Verdict | null

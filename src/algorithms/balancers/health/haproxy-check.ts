@@ -44,7 +44,10 @@ export const haproxyCheck: HealthCheck<HaproxyCheckConfig, HaproxyCheckState> = 
   init: ({ rise = 2 }) => ({ health: rise, errors: 0 }),
   period: ({ inter = 2e6 }) => inter,
   fall: ({ fall = 3 }) => fall,
-  exclusion: ({ observe, errorLimit = 10 }) => (observe === 'layer7' ? afterFailuresInRow(errorLimit) : null),
+  exclusion: ({ observe, errorLimit = 10, onError }) =>
+    observe === undefined || onError === 'fastinter'
+      ? null
+      : { ...afterFailuresInRow(errorLimit), countsErrorAnswers: observe === 'layer7' },
   held: ({ rise = 2 }, { health }) => health >= rise,
   // start_checks: first checks are spread evenly, in whole milliseconds, over the interval between up and down.
   first: (config, place, servers) =>

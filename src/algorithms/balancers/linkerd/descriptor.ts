@@ -13,7 +13,9 @@ export const describedLinkerd = described(linkerd, {
     runTimeWeights: 'ignored',
     retries: 'elsewhere',
     isProduct: true,
-    exclusion: breaker ? afterFailuresInRow(breaker.failures ?? 7, breaker.least) : null,
+    exclusion: breaker
+      ? { ...afterFailuresInRow(breaker.failures ?? 7, breaker.least), sureFor: breaker.least ?? 1e6 }
+      : null,
   }),
   options: {
     decay: time(

@@ -17,9 +17,11 @@ function exclusionOf({ servers = [], nextOn = [] }: Partial<NginxConfig>): Exclu
   const counted = servers.filter(({ maxFails = 1 }) => maxFails > 0)
   if (counted.length === 0 || servers.length < 2) return null
   const length = counted.reduce((most, { failTimeout = 10 }) => Math.max(most, (failTimeout + 1) * 1e6), 0)
+  const shortest = counted.reduce((least, { failTimeout = 10 }) => Math.min(least, failTimeout * 1e6), Infinity)
   return {
     length,
     failures: counted.reduce((least, { maxFails = 1 }) => Math.min(least, maxFails), Infinity),
+    ...(servers.every(({ maxFails = 1 }) => maxFails === 1) && { sureFor: shortest }),
     within: length,
     countsErrorAnswers: nextOn.some(one => typeof one === 'number'),
     most: Infinity,
