@@ -129,14 +129,6 @@ describe('a target that a few trials seem to meet', () => {
       },
     ],
     [
-      'errors that HAProxy must see several times',
-      {
-        policy: 'haproxy, health-check: { haproxy: { observe: layer7, error-limit: 1, inter: 100ms, downinter: 5s } }',
-        api: 'errors: 0.6%',
-        client: RETRYING,
-      },
-    ],
-    [
       'errors in a row at Linkerd',
       { policy: '{ linkerd: { breaker: { failures: 3, least: 10s } } }', api: 'errors: 1.5%', client: RETRYING },
     ],

@@ -18,6 +18,7 @@ import type { FaultImpact } from './consequence.js'
 import type { Consequences } from './consequences.js'
 import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
+import { falseFailovers } from './false-failovers.js'
 import { faultsWith, missedOfGroups, overlaps } from './fault-groups.js'
 import { faultProcessesOf, never } from './fault-timings.js'
 import { boundUnseenCause, longRunKindsOf, type MissedCause, outageKindsOf, remembered } from './missed.js'
@@ -183,6 +184,7 @@ function listRequestCauses(plan: Plan, s: number): MissedCause[] {
     ...overlaps(plan, groups, (cause, count) => withoutRepairs(plan, s, groups, cause, count)),
     ...lateOperations(plan, asked, 'requests'),
     ...withoutFormula(plan, asked),
+    ...falseFailovers(plan, asked),
     ...restoresOfServices(plan, asked),
     ...peaksOn(plan.scenario, called),
     ...called.flatMap(one => ofConnections(plan, one, 'failures')),
@@ -206,6 +208,7 @@ export const causes = {
     ...missedOfGroups(plan, faultsWith(plan, 'downtime', servicesBehind(plan, s))),
     ...lateOperations(plan, servicesBehind(plan, s), 'downtime'),
     ...withoutFormula(plan, servicesBehind(plan, s)),
+    ...falseFailovers(plan, servicesBehind(plan, s)),
     ...restoresOfServices(plan, servicesBehind(plan, s)),
   ]),
   /** The same for the mean share of a service's shards. */

@@ -286,9 +286,8 @@ function silenceOf(service: Service): Silence {
 }
 
 /** How often a member suspects a healthy leader, per microsecond, on the worst link. */
-export function falseSuspicionsOf(scenario: Scenario, service: Service): number {
+export function falseSuspicionsOf(scenario: Scenario, service: Service, silence = silenceOf(service)): number {
   const { members } = service
-  const silence = silenceOf(service)
   const { timeout, period, watchers } = silence
   const links = [...new Set(linksBetween(scenario, layoutOf(scenario), members))].map(c => scenario.network.classes[c])
   // A late heartbeat holds up the following ones: on a link that keeps the order, and in a sender whose timer is late.

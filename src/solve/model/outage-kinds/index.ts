@@ -1,6 +1,7 @@
 /** Kinds of outages of a scenario, computed from the sizes of groups. This is fast enough for every study. */
 
 export { namedFault, ofDomains, ofNodes } from '../causing-fault.js'
+export { falseSuspicionsOf } from '../failover/failover.js'
 export { resyncOf } from '../replication/awaited.js'
 export { chanceToKeepRole, timeWithoutReplicas } from '../replication/reconnections.js'
 export { IndependentMembers } from '../shards/independent-members.js'
