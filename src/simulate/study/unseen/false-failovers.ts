@@ -2,7 +2,9 @@
  * Lost or late heartbeats start a failover without any fault. One that comes once in fifty trials may have most of the
  * downtime, and a million requests that succeed say nothing about it.
  */
-import { hasLeader, type Service, silenceUntilSuspicion } from '../../../scenario/index.js'
+import { protocolFor } from '../../../algorithms/protocols/index.js'
+import { sum } from '../../../base/numerics/index.js'
+import { hasLeader, isProtocol, type Service, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { falseSuspicionsOf } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { failoverBound } from './failover-bound.js'
@@ -23,6 +25,8 @@ function rateOf({ scenario }: Plan, service: Service): number {
     const silence = { timeout, period: redundancy.monitor.heartbeat, watchers: members.length - 1 }
     return falseSuspicionsOf(scenario, service, silence)
   }
+  const quiet = isProtocol(redundancy) ? protocolFor(redundancy)?.quiet?.(redundancy.config) : undefined
+  if (quiet !== undefined) return sum(quiet.silences.map(silence => falseSuspicionsOf(scenario, service, silence)))
   if (silenceLimitOfMembers(service) !== null) return falseSuspicionsOf(scenario, service)
   const isSteady =
     linksOf(scenario).every(({ loss, latency }) => loss === 0 && latency.kind === 'constant') &&
