@@ -85,7 +85,10 @@ function rateOfBadShares(
   const { byShare, comparesEvery } = rule
   const { instances = 1 } = balancerInUse(scenario.services[holder.service])!
   const failing = Math.min(1, failures.failing + failures.refused / (rate * holder.serving))
-  const ofThreshold = byShare ? rateOfShare(byShare, failing, rate / instances / 2, scenario.horizon) : 0
+  // A member that is too slow for its load reaches the share whenever that happens, and not by chance.
+  const isOverloaded = holder.lasting < 1
+  const ofThreshold =
+    byShare && !isOverloaded ? rateOfShare(byShare, failing, rate / instances / 2, scenario.horizon) : 0
   const ofOutliers = comparesEvery ? CHANCE_OF_OUTLIER / comparesEvery : 0
   return Math.min(failures.single + failures.refused, instances * holder.serving * (ofThreshold + ofOutliers))
 }
