@@ -26,10 +26,21 @@ describe('PromQL', () => {
     expect([text.slice(parsed.from, parsed.to), parsed.reason]).toEqual([part, expect.stringContaining(reason)])
   })
 
-  it.each(['x @ 100', 'x offset -5m', 'count_values("v", x)', 'x atan2 y', 'holt_winters(x[1h], 0.5, 0.5)'])(
-    'accepts %s, but cannot evaluate it',
-    text => expect(parsePromql(text).kind).toBe('unsupported'),
-  )
+  it.each([
+    'x @ 100',
+    'x offset -5m',
+    'count_values("v", x)',
+    'x atan2 y',
+    'x + y bitand 1',
+    'integral(x[5m])',
+    'holt_winters(x[1h], 0.5, 0.5)',
+  ])('accepts %s, but cannot evaluate it', text => expect(parsePromql(text).kind).toBe('unsupported'))
+
+  it('reads names with dots as if they were quoted', () => {
+    const matchersOf = text => parsePromql(text).matchers
+    expect(matchersOf('http.requests{a.b="c"}')).toHaveLength(2)
+    expect(matchersOf('http.requests{a.b="c"}')).toEqual(matchersOf('{"http.requests", "a.b"="c"}'))
+  })
 
   it('refuses deep nesting, which could overflow the stack', () => {
     expect(parsePromql(`${'('.repeat(200)}x${')'.repeat(200)}`).kind).toBe('invalid')
