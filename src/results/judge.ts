@@ -68,10 +68,10 @@ export function decide<D extends VerdictDoubt>(limit: TargetLimit, evidence: Ver
 
 /** What a verdict must also hold against: the ranges of the file, and the record of the real system. */
 export interface ModelEvidence {
-  /** The share of the ranges that must agree with the verdict; absent if their middle decides. */
+  /** The share of the ranges that must agree with the verdict; absent if half of them are enough for a pass. */
   readonly certainty?: number
   /** The share of the ranges that meets the target; absent if it is not known. */
-  readonly share?: MetricBounds
+  readonly share?: MetricBounds & { readonly meeting: number }
   /** Whether the real system was worse than the model allows. */
   readonly isRefuted?: boolean
 }
@@ -79,7 +79,10 @@ export interface ModelEvidence {
 /** A verdict of `decide` stands, or becomes unknown. A refuted model is too good, so what it misses stays missed. */
 export function confirm(verdict: Verdict, { certainty, share, isRefuted = false }: ModelEvidence): Verdict {
   if (verdict === 'pass' && isRefuted) return 'unknown'
-  if (certainty === undefined || verdict === 'unknown') return verdict
+  if (verdict === 'unknown') return verdict
+  // The middle of all ranges can be better than most of their values, because downtime grows as 1 / mtbf.
+  if (certainty === undefined)
+    return verdict === 'pass' && share !== undefined && share.meeting < 0.5 ? 'unknown' : verdict
   const { low, high } = share ?? { low: 0, high: 1 }
   return (verdict === 'pass' ? low : 1 - high) >= certainty ? verdict : 'unknown'
 }

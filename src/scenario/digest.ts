@@ -29,6 +29,7 @@ export function scenarioDigest(scenario: Scenario): string {
     ...service,
     uncountedCall: undefined,
     checkTime: undefined,
+    turnedOff: undefined,
     stateful: service.of === undefined ? service.stateful : undefined,
     replication: service.replication && { ...service.replication, lacksLag: undefined, writers: undefined },
   }))

@@ -24,6 +24,7 @@ import { readingAside } from './shape/reading.js'
 import { valueAt, withEdit } from './text/edit-tree.js'
 import { flowOf, printText } from './text/print-tree.js'
 import { type MapTree, type Path, withoutKeys } from './text/tree.js'
+import { WRITTEN_FILE, WrittenFile } from './written-file.js'
 
 /** The tree of a file as it was written, and its edits. */
 interface EditedFile {
@@ -139,7 +140,8 @@ export class Draft {
     }
     const services = withImpliedReplication(this.#root, reading).map(withoutRequests)
     const scenario = resolve({ ...root, services }, reading)
-    return isRefused(this.edits, reading.problems) ? null : scenario
+    if (isRefused(this.edits, reading.problems)) return null
+    return { ...scenario, [WRITTEN_FILE]: new WrittenFile(() => this.#tree(), this.#read) }
   }
 
   /** The groups of nodes on which a service runs, each once. */

@@ -5,8 +5,8 @@ import type { Root } from './language/root.js'
 import { domainKinds } from './resolve/domains.js'
 import { valueAt } from './text/edit-tree.js'
 import { flowOf } from './text/print-tree.js'
+import { scaled, withUpTime } from './text/scaling.js'
 import { entryOf, type MapTree, type Path, type Tree } from './text/tree.js'
-import { scaled, withUpTime } from './variants/inputs.js'
 
 /** The times of a failure: `up` until it strikes, and `down` until it is over. */
 export type FailureTime = 'up' | 'down'

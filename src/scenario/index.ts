@@ -71,6 +71,7 @@ export {
   serviceStruck,
   silencesMember,
 } from './faults/fault-kinds.js'
+export { type FaultTime, prolonged, timeOfAll, timeOfFault } from './faults/fault-time.js'
 export { nodesInside } from './faults/nodes-inside.js'
 export { timetablesOf } from './faults/operations.js'
 export { meanWorkOf, type RepairLoad, repairLoadsOf } from './faults/repair-loads.js'
@@ -134,11 +135,12 @@ export {
   timeToStart,
 } from './services/kubernetes.js'
 export { leadService } from './services/lead-service.js'
+export { linesForHorizon, linesForMembers, linesForRequests, pathOfPods } from './services/lines.js'
 export { classOfDomains, nearestFirst } from './services/link-classes.js'
 export { notesOnProtocols } from './services/model-notes.js'
 export { isPromotedFromOutside, reconnectIntervalOf } from './services/mysql.js'
 export { needsDisks } from './services/needed-disks.js'
-export { coordinatorsOf, cutsOfNeededLinks, hasLinkFaults } from './services/needed-links.js'
+export { coordinatorsOf, cutsOfNeededLinks, hasLinkFaults, isOfLinks } from './services/needed-links.js'
 export {
   alwaysNeeded,
   dependenciesFirst,
@@ -250,8 +252,9 @@ export {
   type SlaSubject,
 } from './targets/slas.js'
 export { decodeScenario, mostBytes } from './text/decode.js'
+export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn, strictProblems } from './text/draft-marks.js'
 export { editedText } from './text/edit-text.js'
-export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn, strictProblems } from './text/placeholders.js'
+export { type PlaceholderUse, twiceAsBad } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export { failsAlikeAnywhere } from './traffic/any-member.js'
 export { autoscalerMemory, busySlotsPerRequest } from './traffic/autoscaled-load.js'
@@ -312,6 +315,7 @@ export { describeShortRun, exceedsEventLimit, leastEventRate } from './traffic/s
 export { concurrencyOf, countServing, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { usersOfBalancer } from './traffic/sticky.js'
 export { sendsAgain, stormOf, timeToDrain } from './traffic/storms.js'
+export { callsThatOutlast, shareOfTimeouts } from './traffic/time-limits.js'
 export {
   hasTooManyRequests,
   hasUncountedFailures,
@@ -323,3 +327,12 @@ export { callsThatTimeCannotCount, servicesReached } from './traffic/uncounted-c
 export { unseenCollapses } from './traffic/unseen-collapses.js'
 export { measuredStrains, ORDINARY_WORK, type Simulated, type Strain, unseenStalls } from './traffic/unseen-stalls.js'
 export { attemptTimes } from './traffic/usual-times.js'
+export {
+  isWritten,
+  keysWritten,
+  linesToWrite,
+  lineToState,
+  pathOfRequests,
+  placeholdersOf,
+  WRITTEN_FILE,
+} from './written-file.js'

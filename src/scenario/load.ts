@@ -13,15 +13,17 @@ import type { Scenario } from './scenario.js'
 import { withReads } from './services/reads.js'
 import { statedSettingsIn } from './services/stated-settings.js'
 import type { AskedColumns, ReadFile, Reading } from './shape/reading.js'
+import { isInUse, type MarkedLine, placeholdersLeftIn } from './text/draft-marks.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
-import { isInUse, type MarkedLine, placeholdersLeftIn } from './text/placeholders.js'
+import { withPlaceholdersFilled } from './text/placeholders.js'
 import { printTree } from './text/print-tree.js'
 import { entryOf, type MapTree, withEntry } from './text/tree.js'
 import { withMiddles } from './text/uncertain.js'
 import { checkValues, warnOfUnusedValues, withoutUnusedValues, withValuesWrittenOut } from './text/values.js'
 import { variantNamesIn, variantTree } from './variants/choice.js'
+import { WRITTEN_FILE, WrittenFile } from './written-file.js'
 
 export interface LoadOptions {
   /** Overrides the seed in the file, like the next options override theirs. */
@@ -145,7 +147,7 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
 
 /** Its values are written out, so an edit changes one use of a `$name` and leaves the others. */
 function makeDraft(parsed: Root, written: MapTree, readFile: ReadFile): Draft {
-  const tree = withValuesWrittenOut(written, [])
+  const tree = withValuesWrittenOut(withPlaceholdersFilled(written), [])
   return new Draft(parsed, { tree, edits: [] }, (edited, problems) => readTree(edited, readFile, problems))
 }
 
@@ -174,7 +176,7 @@ export function readTree(
   const nameProblems: Problem[] = []
   checkValues(written, nameProblems)
   // The middles come first, so that a named range is listed once.
-  const { tree: withNames, uncertain } = withMiddles(written, problems)
+  const { tree: withNames, uncertain } = withMiddles(withPlaceholdersFilled(written, problems), problems)
   const tree = withValuesWrittenOut(withNames, nameProblems)
   const parsed = withTimesInTrial(root.read(tree, reading), reading)
   const readingProblems = [...problems]
@@ -192,7 +194,11 @@ export function readTree(
   const guessed = uncertain.length > 0 && { uncertain, ...(certainty !== null && { certainty }) }
   const { doubts } = reading
   const marks = { ...(statedSettings.length > 0 && { statedSettings }), ...(doubts.length > 0 && { doubts }) }
-  return { scenario: { ...whole, ...guessed, ...marks }, parsed, tree }
+  const file = new WrittenFile(
+    () => tree,
+    (edited, found) => readTree(edited, readFile, found),
+  )
+  return { scenario: { ...whole, ...guessed, ...marks, [WRITTEN_FILE]: file }, parsed, tree }
 }
 
 const isApartFrom =

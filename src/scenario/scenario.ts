@@ -1,8 +1,9 @@
 import type { Span } from '../base/diagnostics/index.js'
 import type { Distribution } from '../base/distributions/index.js'
 import type { Calendar } from '../base/units/index.js'
-import type { MetricFamily } from '../results/index.js'
+import type { MetricFamily, ScenarioEdit } from '../results/index.js'
 import type { Crew, RepairNeeds, SpareStock } from './faults/crews.js'
+import type { FaultTime } from './faults/fault-time.js'
 import type { Fault, Operation, Repair } from './faults/faults.js'
 import type { Pager, PageWait } from './monitoring/pagers.js'
 import type { Schedule } from './schedule.js'
@@ -19,6 +20,7 @@ import type {
   RequestClass,
   RetryBudget,
 } from './traffic/requests.js'
+import type { WRITTEN_FILE, WrittenFile } from './written-file.js'
 
 export type * from './faults/faults.js'
 export type * from './services/services.js'
@@ -94,11 +96,13 @@ export interface Scenario {
   readonly costs?: Costs
   /** Paths of the values that are not known exactly. The scenario has the middle of their ranges. */
   readonly uncertain?: readonly string[]
-  /** The share of the values in those ranges that must agree with a verdict; absent without ranges, or if the middle decides. */
+  /** The share of the values in those ranges that must agree with a verdict; absent without ranges, or if the file states none. */
   readonly certainty?: number
   readonly limits: Limits
   /** Steps that `nines check` plays; absent if there are none. */
   readonly schedule?: Schedule
+  /** Absent in a worker, which only runs trials. */
+  readonly [WRITTEN_FILE]?: WrittenFile
 }
 
 /**
@@ -121,8 +125,13 @@ export interface SampledTraffic {
 /** A warning that the figures may be better than the system which the file means. */
 export interface FileDoubt {
   readonly code: string
-  /** One sentence that says what to write. */
   readonly why: string
+  /** What ends it. Without them, `why` says what to write. */
+  readonly lines?: readonly ScenarioEdit[]
+  /** Present if the lines have a starting value, with which a target may still pass. */
+  readonly isTried?: true
+  /** Present if at worst its services are down for this time, and until they have recovered. */
+  readonly outages?: FaultTime
   /** The ids of the services that it is about; absent for the whole file. */
   readonly services?: readonly string[]
   /** The metrics that it can change; absent for all. */

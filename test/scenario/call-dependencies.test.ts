@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { callsThatTimeCannotCount, loadScenario, timeOnly } from '../../src/scenario/index.js'
+import { callsThatTimeCannotCount, linesToWrite, loadScenario, timeOnly } from '../../src/scenario/index.js'
 import { digestsOfReleases } from '../../src/stored/index.js'
 import { folder } from '../support/comparing.js'
 import { fileOf, scenarioOf } from '../support/durability.js'
@@ -78,8 +78,13 @@ describe('a call whose failures the file does not give is left out, with a reaso
   it.each([
     ['calls: [db], cache: { entries: 10 }', '', '', '`depends-on: { db: 10% }`'],
     ['calls: [{ to: redis, fallback: db }]', '', '', '`depends-on: { db: 10% }`'],
-    ['calls: [{ to: db, each: true }]', '', '', 'give db `needs: 3`'],
-    ['calls: [{ to: db, each: true, needs: 2 }]', 'needs: all', '', 'give db `needs: 2`'],
+    ['calls: [{ to: db, each: true }]', '', '', 'write `needs: 3` under `services.db`'],
+    [
+      'calls: [{ to: db, each: true, needs: 2 }]',
+      'needs: all',
+      '',
+      'write `depends-on: { db: hard }` under `services.web`',
+    ],
     ['calls: [{ to: db, count: 5 }]', '', RISK, 'sends 5 requests to db'],
     ['calls: [db]', 'shards: 8, replicas: 1', '', 'only some shards'],
     ['calls: [either]', 'shards: 8, replicas: 1', '', 'only some shards'],
@@ -87,10 +92,14 @@ describe('a call whose failures the file does not give is left out, with a reaso
     ['calls: [db]', 'depends-on: web', '', 'needs web in turn'],
   ])('%s to a service with "%s"', (web, db, rest, why) => {
     const text = system(web, db, rest)
-    const expected = [{ service: 0, why: expect.stringContaining(why) }]
     expect(dependenciesOf(text)).toEqual([])
-    expect(callsThatTimeCannotCount(scenarioOf(text))).toEqual(expected)
-    expect(callsThatTimeCannotCount(timeOnly(scenarioOf(text)))).toEqual(expected)
+    for (const scenario of [scenarioOf(text), timeOnly(scenarioOf(text))]) {
+      const said = callsThatTimeCannotCount(scenario).map(call => [
+        call.service,
+        `${call.why}; ${linesToWrite(scenario, ...call.lines)}`,
+      ])
+      expect(said).toEqual([[0, expect.stringContaining(why)]])
+    }
   })
 
   // 100 queries a second of 100 ms keep 10 slots busy, which is over 90% of three members with 3 slots.

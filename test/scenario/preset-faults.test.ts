@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { solve } from '../../src/app/library/index.js'
-import { loadScenario, notesOnProtocols, presetFaults, printResolved } from '../../src/scenario/index.js'
-import { presetDoubt } from '../../src/solve/model/index.js'
+import { loadScenario, presetFaults, printResolved } from '../../src/scenario/index.js'
+import { notesOnGaps, presetDoubt } from '../../src/solve/model/index.js'
 import { diskStalls, recordings } from '../algorithms/protocols/support/preset-recordings.js'
 import { recorded } from '../real/kubernetes/replay.js'
 import { runText } from '../simulate/study/support/run-text.js'
@@ -50,7 +50,8 @@ describe('a fault that a preset does not model', () => {
   const stall = 'for: 5s, disk-stall: db-1'
 
   it.each(['zookeeper: {}', 'cassandra: {}'])('opens the targets that depend on %s, and no other', async protocol => {
-    const text = textOf(protocol, stall)
+    // A stall through the rest of the trial could cost more than the 90% that the targets allow.
+    const text = textOf(protocol, stall.replace('5s', '1h'))
     const { expectations, services } = await runText(text, { trials: 2 })
     expect(expectations.map(({ verdict }) => verdict)).toEqual(['unknown', 'unknown', 'pass'])
     expect(expectations[1].why).toContain('does not model disk-stall (f)')
@@ -87,7 +88,8 @@ it.each([
 })
 
 describe('the note on a member that joins', () => {
-  const codesOf = (text: string): string[] => notesOnProtocols(loaded(text).scenario!).map(({ code }) => code)
+  const codesOf = (text: string): string[] =>
+    notesOnGaps(loaded(text.replace(/^expect.*/m, '')).scenario!).map(({ code }) => code)
   const shrink = 'shrink: { at: 10s, service: s, members: [db-1, db-2] }'
   const grow = 'grow: { at: 20s, service: s, members: [db-1, db-2, db-3] }'
 

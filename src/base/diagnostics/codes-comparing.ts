@@ -6,7 +6,7 @@ export const comparingPages: readonly CodePage[] = [
     'R430',
     'remark',
     'the middle of an uncertain range was used',
-    'A value written as `{ uncertain: 40d..90d }` is not known exactly. This result uses the middle of the range, so its intervals do not contain that uncertainty. `nines compare FILE --what-matters` shows how much it changes the metric.',
+    'A value written as `{ uncertain: 40d..90d }` is not known exactly. This result uses the middle of the range, so its intervals do not contain that uncertainty. In `run` and `solve`, a target on availability or downtime passes only if half of the values meet it too. `nines compare FILE --what-matters` shows how much it changes the metric.',
   ),
   notePage(
     'R431',

@@ -111,11 +111,11 @@ faults:\n  slow-links: { at: 10m, for: 30m, delay: { from: db, to: db, by: ${by}
 
 /** R54x: what the model of a protocol assumes. */
 export const presetNotePages: readonly CodePage[] = [
-  notePage(
+  warningPage(
     'R540',
-    'remark',
+    'doubt',
     'a new member catches up at almost no cost',
-    'A log has no size in the model, so a member that joins has all of it within a few round trips. A real one copies the data first, which can take hours. If another member fails in that time and the quorum needs the new one, nothing commits. The figures hold if the real member copies the data before it gets a vote.',
+    'A log has no size in the model, so a member that joins has all of it within a few round trips. A real one copies the data first, which can take hours. If another member fails in that time and the quorum needs the new one, nothing commits. A target passes only if it also holds with a copy of six hours. Write your time as `start` of the `process` of the spares, or as a `pause` of a member that an operation adds. If your member copies the data before it gets a vote, write `start: 0s`, and add the time to `after`.',
     changesVoters('db-1, db-2, db-4'),
     changesVoters('db-1, db-2'),
   ),

@@ -30,6 +30,7 @@ interface JudgedAtMiddle {
   readonly metric: string
   readonly verdict: Verdict | 'not-solved'
   readonly why: string
+  readonly withdrawn?: Verdict
 }
 
 const WITHOUT_SHARE =
@@ -38,17 +39,20 @@ const WITHOUT_SHARE =
 /** A target with its share, if that is known, and with the verdict that `certainty` leaves it. */
 export function withShare<T extends JudgedAtMiddle>(target: T, certainty: number | undefined, ranges?: RangeShare): T {
   const { verdict } = target
-  if (verdict === 'not-solved') return target
+  // The draws lack what the middle lacks, so their share would contradict the reason why the target is open.
+  if (verdict === 'not-solved' || target.withdrawn !== undefined) return target
   if (!getsShare(target)) {
     const isOpen = verdict === 'pass' && certainty !== undefined
     return isOpen ? { ...target, verdict: 'unknown', withdrawn: verdict, why: WITHOUT_SHARE } : target
   }
   const judged = { ...target, ...(ranges && { ranges }) }
   if (confirm(verdict, { certainty, share: ranges }) === verdict) return judged
-  return { ...judged, verdict: 'unknown', withdrawn: verdict, why: whyOpen(verdict, certainty!, ranges) }
+  return { ...judged, verdict: 'unknown', withdrawn: verdict, why: whyOpen(verdict, certainty, ranges) }
 }
 
-function whyOpen(verdict: Verdict, certainty: number, ranges: RangeShare | undefined): string {
+function whyOpen(verdict: Verdict, certainty: number | undefined, ranges: RangeShare | undefined): string {
+  if (certainty === undefined)
+    return `it holds at the middle of the ranges, but for fewer than half of their values; narrow the range of ${ranges!.first ?? 'a value'}, or write the figure that you measure`
   if (ranges === undefined) return '`certainty` needs the share of the ranges, which `nines run` and `nines solve` give'
   const isMet = verdict === 'pass'
   const asked = `${inPercent(certainty, 6)}% of the values ${isMet ? 'meet' : 'miss'} it`

@@ -384,7 +384,7 @@ export interface ExpectationResult {
   readonly exact?: true
   /** The exact figure by formula in `unit`, if it decides the verdict or the trials contradict it. */
   readonly formula?: number
-  /** Present for a target on availability or downtime in a file with `uncertain` ranges. */
+  /** Present for a target on availability or downtime in a file with `uncertain` ranges, unless something that the model leaves out keeps it open. */
   readonly ranges?: RangeShare
   /** The verdict of the model itself, if something that it leaves out, `certainty` or a record has made it `unknown`. */
   readonly withdrawn?: Verdict

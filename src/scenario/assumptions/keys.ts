@@ -6,6 +6,7 @@
 import { type BuiltInKind, builtIn } from '../../algorithms/protocols/index.js'
 import type { ClusterNode, FailureMode, Fault, Operation, Scenario, Service, Workload } from '../scenario.js'
 import type { ProcessSettings } from '../services/processes.js'
+import type { WRITTEN_FILE } from '../written-file.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
 import * as inner from './inner-keys.js'
 import { findersIn, forKinds, type KeyTable, knownToAll } from './key-table.js'
@@ -78,10 +79,13 @@ const ofNode: KeyTable<ClusterNode> = {
   pod: { $: [movingPods], ...knownToAll('home', 'vacant') },
 }
 
+const ofEdit = knownToAll('path', 'value')
+
 const ofService: KeyTable<Service> = {
   ...knownToAll('id', 'members', 'of', 'needsMajority', 'concurrency', 'slots', 'queue', 'whenFull', 'work', 'errors'),
   ...knownToAll('errorStatus', 'stateful', 'forecastFactor', 'notModelled', 'readsOf', 'readsFrom'),
-  ...knownToAll('uncountedCall', 'checkTime', 'ofFallbacks'),
+  ...knownToAll('checkTime', 'turnedOff', 'ofFallbacks'),
+  uncountedCall: { ...knownToAll('why', 'purpose'), lines: ofEdit, atWorst: ofEdit },
   standby: {
     ...knownToAll('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
     monitor: inner.ofMonitor,
@@ -180,7 +184,7 @@ const ofWorkload: KeyTable<Workload> = {
 }
 
 /** The two that are left out only say what figures lack. */
-const ofScenario: KeyTable<Omit<Scenario, 'doubts' | 'withRequests'>> = {
+const ofScenario: KeyTable<Omit<Scenario, 'doubts' | 'withRequests' | typeof WRITTEN_FILE>> = {
   kubernetes: { $: [movingPods, autoscalers], ...inner.ofKubernetes },
   services: ofService,
   nodes: ofNode,

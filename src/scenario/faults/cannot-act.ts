@@ -3,47 +3,64 @@
  * harmless: a fault of links that nothing uses, a stalled disk under `stateful: false`, and a step of a clock that
  * nothing reads.
  */
+import type { ScenarioEdit } from '../../results/index.js'
 import type { FaultEffect, Scenario, Service } from '../scenario.js'
 import { productOf } from '../services/failover-owners.js'
 import { logsRequests } from '../services/keeps-log.js'
+import { linesForMembers, linesForRequests } from '../services/lines.js'
 import { comesBetween, isCutting, isOfLinks, machinesRunning, neededLinksOf } from '../services/needed-links.js'
 import { servicesNeeded } from '../services/nesting.js'
 import { writtenServices } from '../services/reads.js'
 import { hasPrimary, isProtocol } from '../services/service-shape.js'
 import { hasPlainQuorum, holdsData } from '../services/stateful.js'
+import { printText } from '../text/print-tree.js'
+import { type FaultTime, timeOfAll, timeOfFailure, timeOfFault } from './fault-time.js'
 
-export interface FaultThatCannotAct {
+/** What the model lacks, and the lines that would give it that. */
+interface Lack {
+  readonly why: string
+  readonly lines: readonly ScenarioEdit[]
+  /** Another way, where the file does not tell which one is right. */
+  readonly otherwise?: string
+}
+
+export interface FaultThatCannotAct extends Lack {
   /** The id of a fault, or a failure of a group of nodes, such as `web/throttled`. */
   readonly fault: string
   /** The service that it strikes, and then all that need it. */
   readonly services: number[]
-  /** One sentence that says what to write. */
-  readonly why: string
+  readonly time: FaultTime
+}
+
+interface Suspect {
+  readonly id: string
+  readonly effect: FaultEffect
+  readonly time: FaultTime
 }
 
 export function faultsThatCannotAct(scenario: Scenario): FaultThatCannotAct[] {
-  const suspects = [...scenario.faults, ...slowFailuresOf(scenario)].filter(
-    ({ effect }) => effect.kind === 'slow' || isOfLinks(effect),
-  )
-  return suspects.flatMap(({ id, effect }) =>
+  const written = scenario.faults
+    .filter(({ effect }) => effect.kind === 'slow' || isOfLinks(effect))
+    .map((fault): Suspect => ({ id: fault.id, effect: fault.effect, time: timeOfFault(scenario, fault) }))
+  return [...written, ...slowFailuresOf(scenario)].flatMap(({ id, effect, time }) =>
     writtenServices(scenario).flatMap((_, s) => {
-      const why = whyCannotAct(scenario, effect, s)
-      return why === null ? [] : [{ fault: id, services: withDependents(scenario, s), why: `${id} ${why}` }]
+      const lack = whyCannotAct(scenario, effect, s)
+      if (lack === null) return []
+      return [{ ...lack, fault: id, services: withDependents(scenario, s), why: `${id} ${lack.why}`, time }]
     }),
   )
 }
 
 /** The failures that slow nodes down, once for each group. */
-function slowFailuresOf({ nodes }: Scenario): { id: string; effect: FaultEffect }[] {
-  const found = new Map<string, { kind: 'slow'; nodes: number[]; factor: number }>()
-  for (const [n, { group, failures }] of nodes.entries()) {
-    for (const { name, factor } of failures.filter(({ effect }) => effect === 'slow')) {
-      const id = `${group}/${name}`
-      if (!found.has(id)) found.set(id, { kind: 'slow', nodes: [], factor })
-      found.get(id)!.nodes.push(n)
-    }
-  }
-  return [...found].map(([id, effect]) => ({ id, effect }))
+function slowFailuresOf(scenario: Scenario): Suspect[] {
+  const all = scenario.nodes.flatMap(({ group, failures }, n) =>
+    failures.filter(({ effect }) => effect === 'slow').map(mode => ({ id: `${group}/${mode.name}`, n, mode })),
+  )
+  return [...Map.groupBy(all, ({ id }) => id)].map(([id, own]) => ({
+    id,
+    effect: { kind: 'slow', nodes: own.map(({ n }) => n), factor: own[0].mode.factor },
+    time: timeOfAll(own.map(({ mode }) => timeOfFailure(scenario, mode))),
+  }))
 }
 
 function withDependents({ services }: Scenario, s: number): number[] {
@@ -55,7 +72,7 @@ function withDependents({ services }: Scenario, s: number): number[] {
   return [...found]
 }
 
-function whyCannotAct(scenario: Scenario, effect: FaultEffect, s: number): string | null {
+function whyCannotAct(scenario: Scenario, effect: FaultEffect, s: number): Lack | null {
   if (effect.kind === 'slow') return effect.factor > 1 ? whyNotSlowed(scenario, effect.nodes, s) : null
   const amongMembers = whyMembersAreUnaffected(scenario, effect, s)
   return amongMembers ?? (isCutting(effect) ? null : whyNotDisturbed(scenario, effect, s))
@@ -70,9 +87,6 @@ function hasRequests({ workloads }: Scenario, s: number): boolean {
 
 const awaitsReplicas = (service: Service): boolean => hasPrimary(service) && (service.replication?.acks ?? 1) > 1
 
-const askForRequests = ({ id }: Service): string =>
-  `send ${id} requests with a \`workload\` or \`calls\`, and set a target on \`request-availability\``
-
 /** Whether the first member stays the primary. That is known if nothing but slowdowns happen. */
 function keepsFirstPrimary(scenario: Scenario, machines: readonly number[]): boolean {
   const { nodes, domains, faults, operations = [], restarts = [] } = scenario
@@ -82,7 +96,7 @@ function keepsFirstPrimary(scenario: Scenario, machines: readonly number[]): boo
 }
 
 /** A log waits for slow disks, and a primary for its slow replicas. Anything else is slow only for its requests. */
-function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): string | null {
+function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): Lack | null {
   const service = scenario.services[s]
   if (service.of !== undefined || hasRequests(scenario, s) || logsRequests(service)) return null
   const slowed = new Set(nodes)
@@ -92,11 +106,14 @@ function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): 
   const sparesPrimary = !slowed.has(machines[0]) && keepsFirstPrimary(scenario, machines)
   const keepsWaiting = (service.replication?.minAcks ?? 1) > 1 && machines.every(n => slowed.has(n))
   if (awaitsReplicas(service) && (sparesPrimary || keepsWaiting)) return null
-  return `slows ${service.id} down, and no simulated request waits for it; ${askForRequests(service)}`
+  return {
+    why: `slows ${service.id} down, and no simulated request waits for it`,
+    lines: linesForRequests(scenario, s),
+  }
 }
 
 /** Members that hold data or form a quorum talk to each other, even if no key says how. */
-function whyMembersAreUnaffected(scenario: Scenario, effect: FaultEffect, s: number): string | null {
+function whyMembersAreUnaffected(scenario: Scenario, effect: FaultEffect, s: number): Lack | null {
   const service = scenario.services[s]
   const { id, redundancy, replication, sharding, needsMajority, of } = service
   if (of !== undefined || isProtocol(redundancy)) return null
@@ -107,22 +124,27 @@ function whyMembersAreUnaffected(scenario: Scenario, effect: FaultEffect, s: num
   if (isQuorum ? isCutting(effect) : !hasCopies && !mayBeQuorum) return null
   const machines = machinesRunning(scenario, s)
   if (!comesBetween(effect, machines, machines)) return null
-  const what = `strikes the links among the members of ${id}, which send each other nothing in the model`
-  if (isQuorum || hasCopies) return `${what}; give ${id} a \`protocol\`, a \`standby\` or \`replication\``
-  return `${what}; write \`needs: majority\` if they form a quorum, or \`stateful: false\` if they never talk`
+  const why = `strikes the links among the members of ${id}, which send each other nothing in the model`
+  if (isQuorum || hasCopies) return { why, lines: linesForMembers(service, isQuorum) }
+  return {
+    why,
+    lines: [{ path: ['services', id, 'stateful'], value: 'false' }],
+    otherwise: 'if they never talk, or else `needs: majority` for a quorum',
+  }
 }
 
 /** Without a primary, only requests wait for the answers of replicas. */
-function whyReplicasAreUnaffected(scenario: Scenario, effect: FaultEffect, s: number): string | null {
+function whyReplicasAreUnaffected(scenario: Scenario, effect: FaultEffect, s: number): Lack | null {
   const service = scenario.services[s]
   const machines = machinesRunning(scenario, s)
   // A preset knows the timeouts of its product, and `solve/model/late-messages.ts` bounds what misses them.
   if (hasRequests(scenario, s) || productOf(service) !== null || !comesBetween(effect, machines, machines)) return null
-  return `strikes the links among the replicas of ${service.id}, which no simulated request uses; ${askForRequests(service)}`
+  const why = `strikes the links among the replicas of ${service.id}, which no simulated request uses`
+  return { why, lines: linesForRequests(scenario, s) }
 }
 
 /** A delay or a partial loss takes no member away, so it acts only on the requests that use its links. */
-function whyNotDisturbed(scenario: Scenario, effect: FaultEffect, s: number): string | null {
+function whyNotDisturbed(scenario: Scenario, effect: FaultEffect, s: number): Lack | null {
   const { services, workloads } = scenario
   const service = services[s]
   const isCalled = (callee: number): boolean =>
@@ -132,9 +154,17 @@ function whyNotDisturbed(scenario: Scenario, effect: FaultEffect, s: number): st
   )
   if (unused !== undefined) {
     const callee = services[unused.service].id
-    return `strikes the links from ${service.id} to ${callee}, which no simulated request uses; give ${service.id} a \`workload\` and \`calls\` to ${callee}, and set a target on \`request-availability\``
+    const call = { path: ['services', service.id, 'calls', '-'], value: printText(callee) }
+    return {
+      why: `strikes the links from ${service.id} to ${callee}, which no simulated request uses`,
+      lines: [
+        ...(workloads.some(one => one.caller === s && one.service === unused.service) ? [] : [call]),
+        ...(hasRequests(scenario, s) ? [] : linesForRequests(scenario, s)),
+      ],
+    }
   }
   if (service.of !== undefined || hasRequests(scenario, s)) return null
   if (!comesBetween(effect, [-1], machinesRunning(scenario, s))) return null
-  return `strikes the links from the clients to ${service.id}, which no simulated request uses; ${askForRequests(service)}`
+  const why = `strikes the links from the clients to ${service.id}, which no simulated request uses`
+  return { why, lines: linesForRequests(scenario, s) }
 }

@@ -141,7 +141,7 @@ export const fields = {
   }),
   certainty: maybe(
     certainty,
-    'the share of the values in the `uncertain` ranges that must meet a target on availability or downtime for a PASS, or miss it for a FAIL; without this key, the middle of the ranges decides',
+    'the share of the values in the `uncertain` ranges that must meet a target on availability or downtime for a PASS, or miss it for a FAIL; without this key, the middle of the ranges decides, and a PASS also needs half of their values',
   ),
   costs: maybe(costs, 'prices, for `nines compare` and the advice of `nines solve`', {
     misspellings: ['cost', 'prices'],

@@ -6,6 +6,8 @@ import { failuresBy, meanRepair, type RenewalCycle } from '../../base/distributi
 import { formatDuration, MINUTE, SECOND, YEAR } from '../../base/units/index.js'
 import { isAbout } from '../../results/index.js'
 import { thinned } from '../faults/common-causes.js'
+import { domainStruck } from '../faults/fault-kinds.js'
+import { timeOfAll, timeOfFailure, timeOfFault } from '../faults/fault-time.js'
 import type { Nested } from '../language/domains.js'
 import { meanRepairOf, upTimeOf } from '../language/failures.js'
 import type { MonitorBody } from '../language/monitor.js'
@@ -22,6 +24,7 @@ import { firstQuorums } from '../services/service-quorums.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report, reportWarning } from '../shape/reading.js'
 import { warnOfShortTrials } from '../targets/periods.js'
+import { printText } from '../text/print-tree.js'
 import { spanOf } from '../text/tree.js'
 import { requestExpectations } from '../traffic/time-only.js'
 import { warnOfRetryRules } from './balancer-keys.js'
@@ -113,12 +116,20 @@ function outsideZones(root: Root, scenario: Scenario, warn: Warn): void {
   for (const { name, value } of root.nodes) {
     const region = value.spread === null ? value.in?.find(one => failingIn.has(one.value)) : undefined
     if (region === undefined) continue
+    // At worst the group is down with each of the zones.
+    const zones = domains.filter(({ kind, parent }) => kind === 'zone' && domains[parent]?.id === region.value)
+    const struck = scenario.faults.filter(({ effect }) => zones.includes(domains[domainStruck(effect)]))
+    const outages = timeOfAll([
+      ...zones.flatMap(({ failures }) => failures.map(mode => timeOfFailure(scenario, mode))),
+      ...struck.map(fault => timeOfFault(scenario, fault)),
+    ])
+    const lines = [{ path: ['nodes', name, 'in'], value: printText(failingIn.get(region.value)!) }]
     warn(
       'S392',
       region.place,
       say`${name} is in no zone of ${region.value}, so no failure of a zone stops it`,
       [say`write ${`in: ${failingIn.get(region.value)}`}, or add ${'spread: zones'}`],
-      { services: servicesOnGroup(scenario, name) },
+      { services: servicesOnGroup(scenario, name), outages, lines },
     )
   }
 }
@@ -144,7 +155,7 @@ function linkClasses(root: Root, scenario: Scenario, reading: Reading): void {
     if (meant === null) continue
     reading.doubts.push({
       code: 'S308',
-      why: `the link class ${name} is never used; write ${meant} if you meant that`,
+      why: `the link class ${name} is never used; write \`${meant}\` in its place under \`network\`, or remove it`,
     })
   }
 }

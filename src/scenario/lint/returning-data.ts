@@ -9,6 +9,8 @@ import type { Warn } from './warn.js'
 
 const OF_OUTAGES = ['uptime', 'requests', 'periods', 'minutes'] as const
 
+const BACKUP = '{ every: 1d, restore: 4h }'
+
 /** A domain with all that lie around it. */
 const around = (scenario: Scenario, d: number): number[] =>
   d < 0 ? [] : [d, ...around(scenario, scenario.domains[d].parent)]
@@ -56,9 +58,13 @@ export function warnOfReturningData(root: Root, scenario: Scenario, warn: Warn):
       root.services[s].namePlace,
       message,
       [
-        say`write how the data returns, as in ${'backup: { every: 1d, restore: 4h }'}${words(keepsData ? '' : ', or `stateful: false` if it has none')}`,
+        say`write how the data returns, as in ${`backup: ${BACKUP}`}${words(keepsData ? '' : ', or `stateful: false` if it has none')}`,
       ],
-      { services: [service.id], families: OF_OUTAGES },
+      {
+        services: [service.id],
+        families: OF_OUTAGES,
+        lines: [{ path: ['services', service.id, 'backup'], value: BACKUP }],
+      },
     )
   }
 }

@@ -53,6 +53,10 @@ function warnOfDormancy({ services, nodes }: Scenario, s: number, place: Place, 
     place,
     say`${other.id} also runs on nodes of ${id}, which fail less while they are dormant`,
     [words('a node that does other work is hot: remove `dormancy`, or give it its own nodes')],
-    { services: others.map(one => one.id) },
+    {
+      services: others.map(one => one.id),
+      lines: [{ path: ['services', id, 'standby', 'dormancy'], value: null }],
+      isTried: true,
+    },
   )
 }

@@ -19,14 +19,16 @@ export function warnOfStores(root: Root, { services }: Scenario, warn: Warn): vo
   }
 }
 
-function warnOfWriteSize(protocol: ServiceEntry['value']['protocol'], { replication }: Service, warn: Warn): void {
+function warnOfWriteSize(protocol: ServiceEntry['value']['protocol'], { id, replication }: Service, warn: Warn): void {
   if (protocol?.value.kind !== 'patroni' || replication?.maxLag === undefined) return
   const { 'write-size': size, maximum_lag_on_failover: limit } = protocol.value.settings
   if (size !== null || (limit === null && writeRateOf(replication) === 0)) return
   const rule = limit
     ? words('this limit counts bytes')
     : words('by default, Patroni promotes no replica that lacks over 1MiB')
-  warn('S390', (limit ?? protocol).place, say`a write is assumed to have ${'1KiB'} of WAL`, [
-    say`${rule}; give ${'write-size'}, and a rate of writes`,
-  ])
+  // PostgreSQL logs a whole page of 8 KiB at its first change after a checkpoint.
+  const lines = [{ path: ['services', id, 'protocol', 'patroni', 'write-size'], value: '8KiB' }]
+  const help = [say`${rule}; give ${'write-size'}, and a rate of writes`]
+  const doubt = writeRateOf(replication) > 0 ? ({ services: [id], lines, isTried: true } as const) : undefined
+  warn('S390', (limit ?? protocol).place, say`a write is assumed to have ${'1KiB'} of WAL`, help, doubt)
 }

@@ -66,7 +66,7 @@ export function checkBackups(root: Root, scenario: Scenario, reading: Reading): 
   checkNoticed(root, scenario, reading)
   const holders = new Set(services.flatMap(({ storage }) => storage?.holders ?? []).map(n => nodes[n].group))
   for (const { name, value } of root.nodes) {
-    if (value.unreadable !== null) warnOfRatePerBit(value.unreadable, reading)
+    if (value.unreadable !== null) warnOfRatePerBit(name, value.unreadable, reading)
     if (value.unreadable === null || holders.has(name)) continue
     const message = say`${'unreadable'} changes nothing, because no service rebuilds data from ${name}`
     const help = [
@@ -100,9 +100,11 @@ function checkNoticed(root: Root, scenario: Scenario, reading: Reading): void {
 /** A disk of 10 GB with one error in 1e17 bits still has a chance of 8e-7. */
 const LEAST_LIKELY = 1e-9
 
-function warnOfRatePerBit({ value, place }: Located<number>, reading: Reading): void {
+function warnOfRatePerBit(group: string, { value, place }: Located<number>, reading: Reading): void {
   if (value === 0 || value >= LEAST_LIKELY) return
+  const perBit = `{ size: 16TB, per-bit: ${value} }`
   const message = say`${'unreadable'} is the chance for a whole disk, and this looks like a rate for each bit`
-  const help = [say`write it as the data sheet does: ${`unreadable: { size: 16TB, per-bit: ${value} }`}`]
-  reportWarning(reading, 'S386', place, message, help, { families: ['durability', 'lost-data'] })
+  const help = [say`write it as the data sheet does: ${`unreadable: ${perBit}`}`]
+  const lines = [{ path: ['nodes', group, 'unreadable'], value: perBit }]
+  reportWarning(reading, 'S386', place, message, help, { families: ['durability', 'lost-data'], lines })
 }

@@ -3,9 +3,9 @@
  * with its services, it is left out, and its caller says why. So no figure is too pessimistic.
  */
 import type { Scenario, Service } from '../scenario.js'
-import type { ServiceDependency } from '../services/services.js'
+import type { ServiceDependency, UncountedCall } from '../services/services.js'
 import { calleesOf, neededChainsOf, statesDependencyOn } from '../traffic/needed-calls.js'
-import { servicesReached, whyFallbackMayFail, whyUncounted } from '../traffic/uncounted-calls.js'
+import { boundedByDependency, servicesReached, whyFallbackMayFail, whyUncounted } from '../traffic/uncounted-calls.js'
 import { findTooManyChains } from './dependency-depth.js'
 
 export function withDependenciesOfCalls(scenario: Scenario): Scenario {
@@ -39,14 +39,14 @@ const serviceOfFallbacks = (id: string, of: readonly number[]): Service => ({
 function withCallsCounted(scenario: Scenario, s: number, anyOf: (callees: readonly number[]) => number): Service {
   const service = scenario.services[s]
   const shares = new Map<number, number>()
-  let why: string | null = null
+  const uncounted: (UncountedCall | null)[] = []
   for (const chain of neededChainsOf(service)) {
     const callees = calleesOf(scenario, chain)
-    why ??= whyFallbackMayFail(scenario, s, callees)
+    uncounted.push(whyFallbackMayFail(scenario, s, callees))
     if (statesDependencyOn(scenario, s, callees)) continue
     const obstacle = whyCircular(scenario, s, callees) ?? whyUncounted(scenario, s, chain)
     if (obstacle !== null) {
-      why ??= obstacle
+      uncounted.push(obstacle)
       continue
     }
     // Calls are drawn independently, so a request makes at least one of two with the chance a + b − ab.
@@ -63,20 +63,38 @@ function withCallsCounted(scenario: Scenario, s: number, anyOf: (callees: readon
       ofCall: true,
     }),
   )
-  return { ...service, dependsOn: [...service.dependsOn, ...added], ...(why !== null && { uncountedCall: why }) }
+  return withUncounted({ ...service, dependsOn: [...service.dependsOn, ...added] }, uncounted)
+}
+
+/** The first call is named, and the worst case has all. */
+function withUncounted(service: Service, calls: readonly (UncountedCall | null | undefined)[]): Service {
+  const all = calls.filter(call => call !== null && call !== undefined)
+  if (all.length === 0) return service
+  const unbounded = all.find(({ atWorst }) => atWorst === null)
+  return { ...service, uncountedCall: unbounded ?? { ...all[0], atWorst: all.flatMap(({ atWorst }) => atWorst!) } }
 }
 
 /** Neither calls nor `depends-on` may form a circle, but both together may. */
-function whyCircular(scenario: Scenario, s: number, callees: readonly number[]): string | null {
+function whyCircular(scenario: Scenario, s: number, callees: readonly number[]): UncountedCall | null {
   const callee = callees.find(one => servicesReached(scenario, one).has(s))
   if (callee === undefined) return null
   const [caller, called] = [s, callee].map(n => scenario.services[n].id)
-  return `${caller} calls ${called}, which needs ${caller} in turn: remove that \`depends-on\`, or put the target on \`request-availability\``
+  const needing = [...servicesReached(scenario, callee)]
+    .map(n => scenario.services[n])
+    .filter(({ dependsOn }) => dependsOn.some(({ service }) => service === s))
+  return {
+    why: `${caller} calls ${called}, which needs ${caller} in turn`,
+    lines: needing.map(({ id }) => ({ path: ['services', id, 'depends-on', caller], value: null })),
+    atWorst: null,
+  }
 }
 
-function withoutSharesOfCalls(service: Service): Service {
-  const dependsOn = service.dependsOn.filter(({ ofCall, share }) => !ofCall || share === undefined)
-  if (dependsOn.length === service.dependsOn.length) return service
-  const why = `calls with a \`share\` form too many chains to count those of ${service.id}: put the target on \`request-availability\``
-  return { ...service, dependsOn, uncountedCall: why }
+function withoutSharesOfCalls(service: Service, _: number, services: readonly Service[]): Service {
+  const isKept = ({ ofCall, share }: ServiceDependency): boolean => !ofCall || share === undefined
+  const why = `calls with a \`share\` form too many chains to count those of ${service.id}`
+  const dropped = service.dependsOn
+    .filter(one => !isKept(one))
+    .map(({ service: callee }) => services[services[callee].ofFallbacks ? services[callee].of![0] : callee])
+    .map(({ id }) => boundedByDependency(why, service.id, id))
+  return withUncounted({ ...service, dependsOn: service.dependsOn.filter(isKept) }, [...dropped, service.uncountedCall])
 }

@@ -10,6 +10,7 @@ import { time } from '../shape/distribution.js'
 import { type Reading, readingAside, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
 import { detectionTime } from '../traffic/balancer-times.js'
+import { namedPolicy } from '../traffic/policy-traits.js'
 import { backupFieldOf } from './backups.js'
 import { balancerOf, type Machines, settingsByNode } from './balancer.js'
 import { builtInOf, consensusOf, withJoined } from './consensus.js'
@@ -123,10 +124,19 @@ function balancerFieldsOf(
   members: readonly number[],
   machines: Machines,
   reading: Reading,
-): Pick<Service, 'balancer' | 'checkTime'> {
-  if (isInUse) return { balancer: balancerOf(body, members, machines, reading) }
-  if (!body?.['health-check']) return { balancer: null }
-  return { balancer: null, checkTime: detectionTime(balancerOf(body, members, machines, readingAside())) }
+): Pick<Service, 'balancer' | 'checkTime' | 'turnedOff'> {
+  if (!isInUse && !body) return { balancer: null }
+  const balancer = balancerOf(body, members, machines, isInUse ? reading : readingAside())
+  const servers: readonly { down?: unknown; disabled?: unknown; weight: number }[] =
+    namedPolicy(balancer).config.servers
+  const turnedOff = [...servers.keys()].filter(
+    m => servers[m].down === true || servers[m].disabled === true || servers[m].weight === 0,
+  )
+  return {
+    balancer: isInUse ? balancer : null,
+    ...(!isInUse && body?.['health-check'] && { checkTime: detectionTime(balancer) }),
+    ...(turnedOff.length > 0 && { turnedOff }),
+  }
 }
 
 function providerFieldsOf({ availability, mttr }: ServiceEntry['value']): Pick<Service, 'provider'> {

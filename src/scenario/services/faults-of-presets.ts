@@ -1,9 +1,11 @@
 /** The faults of a scenario that strike a service, and what its preset knows of them. */
+
 import { mean } from '../../base/distributions/index.js'
 import { MILLISECOND } from '../../base/units/index.js'
 import { messagesHit, nodesStruck } from '../faults/fault-kinds.js'
+import { type FaultTime, recurringTime, timeOfFailure, timeOfFault } from '../faults/fault-time.js'
 import { nodesInside } from '../faults/nodes-inside.js'
-import type { FaultEffect, Scenario, Service } from '../scenario.js'
+import type { Domain, FaultEffect, Scenario, Service } from '../scenario.js'
 import { productOf } from './failover-owners.js'
 import { type FaultCoverage, type PresetFault, type PresetName, presetFaults } from './preset-faults.js'
 
@@ -11,6 +13,8 @@ export interface StrikingFault {
   /** The id of a fault or a restart, or of the node or domain that fails. */
   readonly name: string
   readonly kind: PresetFault
+  /** Absent for a restart, which every preset models. */
+  readonly time?: () => FaultTime
 }
 
 /** From this mean length on, a sync can delay the heartbeats of etcd. */
@@ -55,19 +59,26 @@ export function faultsStriking(scenario: Scenario, service: Service): StrikingFa
     return striking(name, isPlainCut ? 'partition' : effect.kind, struck, effect.kind === 'slow' ? effect.factor : 1)
   }
 
+  const timed = (faults: StrikingFault[], time: () => FaultTime): StrikingFault[] =>
+    faults.map(one => ({ ...one, time }))
+  const ofModes = ({ id, failures }: Pick<Domain, 'id' | 'failures'>, struck: readonly number[]): StrikingFault[] =>
+    failures.flatMap(mode => timed(striking(id, mode.effect, struck, mode.factor), () => timeOfFailure(scenario, mode)))
+
   const ofNodes = [...own].flatMap(n => {
-    const { id, failures, disk } = scenario.nodes[n]
+    const { id, disk } = scenario.nodes[n]
     const stalls = disk.stallEvery === null ? [] : striking(id, 'disk-stall', [n])
-    return [...failures.flatMap(({ effect, factor }) => striking(id, effect, [n], factor)), ...stalls]
+    return [
+      ...ofModes(scenario.nodes[n], [n]),
+      ...timed(stalls, () => recurringTime(scenario, disk.stallEvery!, disk.stall)),
+    ]
   })
-  const ofDomains = scenario.domains.flatMap(({ id, failures }, d) =>
-    failures.flatMap(({ effect, factor }) => striking(id, effect, inside[d], factor)),
-  )
+  const ofDomains = scenario.domains.flatMap((domain, d) => ofModes(domain, inside[d]))
+  const written = scenario.faults.flatMap(one => timed(ofEffect(one.id, one.effect), () => timeOfFault(scenario, one)))
   const restarts = (scenario.restarts ?? []).flatMap(({ id, service: s, members }) => {
     const restarted = members.map(m => scenario.services[s].members[m])
     return striking(id, 'stop-process', restarted)
   })
-  return [...scenario.faults.flatMap(({ id, effect }) => ofEffect(id, effect)), ...ofNodes, ...ofDomains, ...restarts]
+  return [...written, ...ofNodes, ...ofDomains, ...restarts]
 }
 
 function cutsBetween(effect: FaultEffect, nodes: readonly number[]): boolean {

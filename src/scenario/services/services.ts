@@ -3,6 +3,7 @@ import type { DetectorConfig } from '../../algorithms/detectors/index.js'
 import type { BuiltInConfig, BuiltInKind, ElectionRule, WatchedKind } from '../../algorithms/protocols/index.js'
 import type { Distribution } from '../../base/distributions/index.js'
 import type { Hours } from '../../base/units/index.js'
+import type { ScenarioEdit } from '../../results/index.js'
 import type { Backup } from './backups.js'
 import type { Calls } from './calls.js'
 import type { OnPods } from './kubernetes.js'
@@ -37,6 +38,8 @@ export interface Service {
   readonly balancer: BalancerUse | null
   /** The time that the health check of the file needs to find a failure, if no request meets that check. */
   readonly checkTime?: number
+  /** The members to which the balancer of the file sends nothing, also without a workload; absent for none. */
+  readonly turnedOff?: readonly number[]
   /** Number of requests that a member handles at once. If members differ, it is the least, so that bounds stay safe. */
   readonly concurrency: number
   /** That number for each member; absent if all are equal. */
@@ -59,7 +62,7 @@ export interface Service {
   /** Calls to other services after the work of a request; absent for none. */
   readonly calls?: Calls
   /** Why figures on time leave out a needed call, and what to write. It stays in a scenario without requests. */
-  readonly uncountedCall?: string
+  readonly uncountedCall?: UncountedCall
   /** Present if it stands for a call with fallbacks, which needs any service in `of`. The file does not name it. */
   readonly ofFallbacks?: true
   readonly pods?: OnPods
@@ -86,6 +89,15 @@ export interface Service {
   readonly readsFrom?: 'primary' | 'replicas'
   /** Absent if it keeps no data, and in a scenario that erases none. */
   readonly storage?: Storage
+}
+
+export interface UncountedCall {
+  readonly why: string
+  /** What ends the doubt, and the words that follow these lines. */
+  readonly lines: readonly ScenarioEdit[]
+  readonly purpose?: string
+  /** The lines that count all such calls of the service at their worst; null if none can. */
+  readonly atWorst: readonly ScenarioEdit[] | null
 }
 
 export interface ServiceDependency {

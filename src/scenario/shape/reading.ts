@@ -87,10 +87,10 @@ export function report(
   if (!reading.problems.some(same)) reading.problems.push(found)
 }
 
-/** The targets that a doubt touches. */
-export type DoubtScope = Pick<FileDoubt, 'services' | 'families'>
+/** The targets that a doubt touches, what it can cost them, and the lines that end it. */
+export type DoubtScope = Omit<FileDoubt, 'code' | 'why'>
 
-/** Reports a warning. With a scope it is a doubt, which keeps those targets from a pass. Its first help says what to write. */
+/** Reports a warning. With a scope it is a doubt, which keeps those targets from a pass. Unless it has lines, its first help says what to write. */
 export function reportWarning(
   reading: Reading,
   code: string,
@@ -100,8 +100,8 @@ export function reportWarning(
   scope?: DoubtScope,
 ): void {
   report(reading, code, place, message, { help }, 'warning')
-  if (scope !== undefined)
-    reading.doubts.push({ code, why: [message, ...help.slice(0, 1)].map(plain).join('; '), ...scope })
+  const said = [message, ...(scope?.lines === undefined ? help.slice(0, 1) : [])]
+  if (scope !== undefined) reading.doubts.push({ code, why: said.map(plain).join('; '), ...scope })
 }
 
 /** ` in node `web``, or an empty phrase at the top. */

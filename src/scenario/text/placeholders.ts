@@ -1,90 +1,87 @@
-import { asErrors, lineAt, type Problem, type SourceText } from '../../base/diagnostics/index.js'
-import { parseTree } from './parse.js'
-import type { MapTree, Place, Tree } from './tree.js'
+/** `{ placeholder: 180d }` is a guess that nobody has confirmed. The figures use it, and a pass must not depend on it. */
+import { type Problem, say } from '../../base/diagnostics/index.js'
+import type { ScenarioEdit } from '../../results/index.js'
+import { report } from '../shape/reading.js'
+import { flowOf } from './print-tree.js'
+import { quantityOf } from './range.js'
+import { scaled, withUpTime } from './scaling.js'
+import { type MapTree, mapTree, type Path, type Tree, withText } from './tree.js'
+import { VALUES } from './values.js'
 
-/** The comment with which an import marks a value that its files do not contain. */
-export const PLACEHOLDER_MARK = 'FILL IN'
+export const PLACEHOLDER = 'placeholder'
 
-/** The mark begins the first comment of its line. So lines that are commented out have none. */
-const marked = new RegExp(String.raw`^[^#\n]*#[ \t]*${PLACEHOLDER_MARK}\b`, 'gm')
+/** The value in `{ placeholder: 180d }`; null for anything else. */
+const guessIn = (tree: Tree): Tree | null =>
+  tree.kind === 'map' && tree.entries.length === 1 && tree.entries[0].key === PLACEHOLDER ? tree.entries[0].value : null
 
-export const placeholdersIn = (text: string): number => text.match(marked)?.length ?? 0
+/** Replaces each placeholder under `values` by its value, whose place remembers what the file has. */
+export function withPlaceholdersFilled(whole: MapTree, problems: Problem[] = []): MapTree {
+  return mapTree(whole, (part, path) => {
+    if (path.length < 2) return path.length === 0 || path[0] === VALUES ? null : part
+    const guess = guessIn(part)
+    if (guess === null) return part
+    if (times(guess, 2, '') === null) {
+      const help = [say`write one figure, as in ${'{ placeholder: 15m }'}, or a range as ${'{ uncertain: 5m..1h }'}`]
+      report({ problems }, 'S106', guess.place, say`a placeholder is a time, a rate, a share or a number`, { help })
+    }
+    return { ...guess, place: { ...guess.place, guess: part } }
+  })
+}
 
-export interface MarkedLine {
-  readonly file: string
-  /** From 1. */
-  readonly line: number
-  /** Without its comment. */
+export interface PlaceholderUse {
+  /** Its name under `values`. */
+  readonly name: string
+  readonly path: Path
+  readonly value: Tree
   readonly text: string
 }
 
-/** The marks in some files, without those whose whole value is absent from the tree that they merge to. */
-export function placeholdersLeftIn(merged: MapTree, sources: Iterable<SourceText>): MarkedLine[] {
-  const found: MarkedLine[] = []
-  for (const source of sources) {
-    const marks = [...source.text.matchAll(marked)]
-    if (marks.length === 0) continue
-    const left = new Set(leavesOf(merged).flatMap(place => (place.source === source ? [place.start] : [])))
-    const byLine = leavesByLine(source)
-    const lines = source.text.split('\n')
-    for (const { index } of marks) {
-      let line = lineAt(source, index)
-      // A long comment stands above its value.
-      while (lines[line]?.trimStart().startsWith('#')) line++
-      if (byLine.get(line)?.some(({ start }) => left.has(start)) ?? true)
-        found.push({ file: source.file, line: line + 1, text: (lines[line] ?? '').replace(/#.*/s, '').trim() })
-    }
-  }
-  return found
+/** @param tree a file whose values are written out */
+export function usesOfPlaceholders(tree: MapTree): PlaceholderUse[] {
+  const uses: PlaceholderUse[] = []
+  mapTree(tree, (value, path) => {
+    const { guess, use } = value.place
+    if (guess === undefined || guessIn(guess) === null) return null
+    uses.push({ name: use!.name, path, value, text: flowOf(value) })
+    return value
+  })
+  return uses
 }
 
-const partsOf = (tree: Tree): readonly Tree[] =>
-  tree.kind === 'map' ? tree.entries.map(({ value }) => value) : tree.kind === 'list' ? tree.items : []
-
-const leavesOf = (tree: Tree): Place[] => (partsOf(tree).length === 0 ? [tree.place] : partsOf(tree).flatMap(leavesOf))
-
-/** For each line of a file, the places of the single values under the keys and items that begin in it. */
-function leavesByLine(source: SourceText): ReadonlyMap<number, readonly Place[]> {
-  const byLine = new Map<number, Place[]>()
-  const visit = (tree: Tree): void => {
-    for (const [i, part] of partsOf(tree).entries()) {
-      const { start } = tree.kind === 'map' ? tree.entries[i].keyPlace : part.place
-      const line = lineAt(source, start)
-      byLine.set(line, [...(byLine.get(line) ?? []), ...leavesOf(part)])
-      visit(part)
-    }
-  }
-  const own = parseTree(source, [])
-  if (own !== null) visit(own)
-  return byLine
-}
-
-/** The first words of every draft that an import writes. */
-export const DRAFT_OPENING = 'Imported from'
-
-const opening = new RegExp(String.raw`^(?:# yaml-language-server:.*\r?\n)?# ${DRAFT_OPENING}\s`)
-
-/** No import writes `extends`, so a file with that key is the user's own, even if it began as a copy of a draft. */
-export const looksLikeDraft = (text: string): boolean => opening.test(text) && !/^extends *:/m.test(text)
+// biome-ignore format: a list of words
+const LARGER_IS_WORSE: readonly string[] = [
+  'mttr', 'for', 'detect', 'diagnose', 'repair', 'restore', 'boot', 'start', 'down', 'promotion', 'manual',
+  'clients-learn', 'delete-lost-node', 'service', 'arrivals', 'lag', 'latency', 'errors', 'loss', 'probability',
+]
 
 /**
- * The problems of a strict reading of some files. A warning about a draft that they extend stays a warning, because it
- * describes the imported system, and the draft is not to be edited.
+ * The factors that make a value twice as bad. Any key that is not known gets both: a shorter timeout fails more requests,
+ * and a longer one finds a failure later.
  */
-export function strictProblems(
-  {
-    problems,
-    sources,
-  }: { readonly problems: readonly Problem[]; readonly sources: (file: string) => SourceText | undefined },
-  files: readonly string[],
-): Problem[] {
-  const isOfDraft = ({ span }: Problem): boolean =>
-    span !== null && !files.includes(span.file) && looksLikeDraft(sources(span.file)?.text ?? '')
-  return problems.flatMap(one => (isOfDraft(one) ? [one] : asErrors([one])))
+function worseFactors(key: string, value: Tree): readonly number[] {
+  if (LARGER_IS_WORSE.includes(key)) return [2]
+  if (key === 'availability') return [1 / 2]
+  if (key !== 'mtbf') return [1 / 2, 2]
+  return value.kind === 'scalar' && quantityOf(value.text)?.unit === '/s' ? [2] : [1 / 2]
 }
 
-/** The keys that only requests read. */
-const OF_REQUESTS = /^(concurrency|call-time|call-timeout):/
+/** A count stays a whole number, and a share at most 100%. Null if the value is no figure. */
+function times(value: Tree, factor: number, key: string): Tree | null {
+  if (key === 'availability') return withUpTime(value, factor)
+  const quantity = value.kind === 'scalar' ? quantityOf(value.text) : null
+  if (quantity === null) return scaled(value, factor)
+  const product = quantity.value * factor
+  if (quantity.unit === '%') return withText(value, quantity.write(Math.min(100, product)))
+  const isCount = quantity.unit === '' && Number.isInteger(quantity.value)
+  return withText(value, quantity.write(isCount ? Math.ceil(product) : product))
+}
 
-/** Without a workload, a file does not use the placeholders of requests in the draft that it extends. */
-export const isInUse = ({ text }: MarkedLine, hasWorkload: boolean): boolean => hasWorkload || !OF_REQUESTS.test(text)
+/** The edits that make these uses twice as bad. There is a second set if the worse direction of some is not known. */
+export function twiceAsBad(uses: readonly PlaceholderUse[]): ScenarioEdit[][] {
+  const choices = uses.map(({ path, value }) => {
+    const key = path.at(-1)!
+    return worseFactors(key, value).map(factor => ({ path, value: flowOf(times(value, factor, key) ?? value) }))
+  })
+  const first = choices.map(edits => edits[0])
+  return choices.every(({ length }) => length === 1) ? [first] : [first, choices.map(edits => edits.at(-1)!)]
+}

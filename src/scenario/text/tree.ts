@@ -8,6 +8,8 @@ export interface Place {
   readonly byDefault: boolean
   /** Present for a part of `values` that stands in for a `$name`: the name, and where the file has it. */
   readonly use?: { readonly name: string; readonly place: Place }
+  /** Present for the value of a placeholder, or the middle of a range: what the file has in its place. */
+  readonly guess?: Tree
 }
 
 /** A YAML document without YAML syntax: anchors are resolved, keys are unique, and every part has a place. */

@@ -23,7 +23,8 @@ export function withMiddles(whole: MapTree, problems: Problem[]): { tree: MapTre
     if (written === null) return null
     uncertain.push(path.join('.'))
     const range = rangeOf(written.text)
-    if (typeof range !== 'string') return withText(written, middleOf(range))
+    if (typeof range !== 'string')
+      return withText({ ...written, place: { ...written.place, guess: part } }, middleOf(range))
     report({ problems }, 'S106', written.place, say`${words(range)}: ${written.text}`)
     return withText(written, written.text.split('..')[0])
   })

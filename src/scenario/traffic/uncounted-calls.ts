@@ -1,58 +1,79 @@
-/** Needed calls whose failures do not follow from the outages of their services. Each reason says what to write. */
+/** Needed calls whose failures do not follow from the outages of their services. */
+import type { ScenarioEdit } from '../../results/index.js'
 import type { Scenario, Service } from '../scenario.js'
 import type { Call } from '../services/calls.js'
 import { alwaysNeeded, hasPartialDependency, receiversOf, servicesUsed } from '../services/nesting.js'
 import { withItsReads } from '../services/reads.js'
 import { followsReplication } from '../services/replication.js'
 import { isProtocol, shapeOf } from '../services/service-shape.js'
+import type { UncountedCall } from '../services/services.js'
 import { loadShiftsOf, mayMiss, overloadedBy } from './fallbacks.js'
 
-const OR_REQUESTS = 'or put the target on `request-availability`'
-
 /** The services whose figures on time leave out a way in which a needed call fails, and so may be too good. */
-export const callsThatTimeCannotCount = (scenario: Scenario): { service: number; why: string }[] =>
-  scenario.services.flatMap(({ uncountedCall: why }, s) =>
-    why === undefined ? [] : withItsReads(scenario, s).map(service => ({ service, why })),
+export const callsThatTimeCannotCount = (scenario: Scenario): (UncountedCall & { service: number })[] =>
+  scenario.services.flatMap(({ uncountedCall }, s) =>
+    uncountedCall === undefined ? [] : withItsReads(scenario, s).map(service => ({ ...uncountedCall, service })),
   )
 
+const dependency = (caller: string, callee: string, value = 'hard'): ScenarioEdit[] => [
+  { path: ['services', caller, 'depends-on', callee], value },
+]
+
+const COUNTS_ALL = 'to count each of its outages'
+
+/** At worst, the caller is down whenever the callee is. */
+export function boundedByDependency(why: string, caller: string, callee: string): UncountedCall {
+  const lines = dependency(caller, callee)
+  return { why, lines, purpose: COUNTS_ALL, atWorst: lines }
+}
+
 /** Why a call with its fallbacks is not a dependency of service `s`; null if it is one. */
-export function whyUncounted(scenario: Scenario, s: number, chain: readonly Call[]): string | null {
+export function whyUncounted(scenario: Scenario, s: number, chain: readonly Call[]): UncountedCall | null {
   const { services, workloads } = scenario
   const { id, cache, dependsOn } = services[s]
   const last = workloads[chain[chain.length - 1].workload].service
   const followsCache = cache !== undefined || chain.some(({ workload }) => mayMiss(scenario, workload))
   const statesMisses = cache === undefined && dependsOn.some(({ service }) => service === last)
-  if (followsCache && !statesMisses) {
-    const { id: called } = services[last]
-    return `only the cache misses of ${id} need ${called}: give ${id} \`depends-on: { ${called}: 10% }\` with your share of misses, ${OR_REQUESTS}`
+  const unlike = chain.map(call => whyNotAsCallee(scenario, id, call)).find(one => one !== null) ?? null
+  if (!followsCache || statesMisses) return unlike
+  const { id: called } = services[last]
+  return {
+    why: `only the cache misses of ${id} need ${called}`,
+    lines: dependency(id, called, '10%'),
+    purpose: 'with your share of misses',
+    atWorst: unlike === null ? dependency(id, called) : unlike.atWorst,
   }
-  for (const call of chain) {
-    const why = whyNotAsCallee(scenario, call)
-    if (why !== null) return `${id} ${why}, ${OR_REQUESTS}`
-  }
-  return null
 }
 
 /** Why a call does not fail just while its service is down; null if it does. */
-function whyNotAsCallee(scenario: Scenario, call: Call): string | null {
+function whyNotAsCallee(scenario: Scenario, caller: string, call: Call): UncountedCall | null {
   const { services, workloads } = scenario
   const { service: s, orders } = workloads[call.workload]
   const { id } = services[s]
-  const writeDependency = `write \`depends-on: ${id}\` to count each of its outages`
+  const bounded = (why: string): UncountedCall => boundedByDependency(`${caller} ${why}`, caller, id)
+  // These calls can fail while their service is up.
+  const unbounded = (why: string): UncountedCall => ({ ...bounded(why), atWorst: null })
   if (call.each && !needsAsMany(services[s], call)) {
-    const remedy = shapeOf(services[s]).kind === 'pool' ? `give ${id} \`needs: ${call.needs}\`` : writeDependency
-    return `needs answers from ${call.needs} of the members of ${id}: ${remedy}`
+    const why = `needs answers from ${call.needs} of the members of ${id}`
+    const shape = shapeOf(services[s])
+    if (shape.kind !== 'pool') return unbounded(why)
+    if (call.needs < shape.needs) return bounded(why)
+    const lines = [{ path: ['services', id, 'needs'], value: `${call.needs}` }]
+    return { why: `${caller} ${why}`, lines, atWorst: lines }
   }
   if (call.requests > 1 && mayFailPartly(scenario, s))
-    return `sends ${call.requests} requests to ${id}, which can fail only some of them: ${writeDependency}`
+    return unbounded(`sends ${call.requests} requests to ${id}, which can fail only some of them`)
   const answering = new Set([s])
   for (const n of answering) {
     const { sharding, members, replication } = services[n]
     if (sharding !== undefined && sharding.shards > 1 && sharding.replicas < members.length)
-      return `needs only some shards of ${id} for a request: ${writeDependency}`
+      return bounded(`needs only some shards of ${id} for a request`)
     const needsOnlyPrimary = replication?.readFrom === 'primary' && replication.acks <= 1
-    if ((orders?.reads ?? 0) > 0 && followsReplication(services[n]) && !needsOnlyPrimary)
-      return `reads from ${id}, which may work while writes do not: ${writeDependency}`
+    if ((orders?.reads ?? 0) > 0 && followsReplication(services[n]) && !needsOnlyPrimary) {
+      const why = `reads from ${id}, which may work while writes do not`
+      const needsMore = typeof replication?.readFrom === 'number' && replication.readFrom > replication.acks
+      return needsMore || replication?.readFrom === 'replicas' ? unbounded(why) : bounded(why)
+    }
     for (const member of receiversOf(services[n])) answering.add(member)
   }
   return null
@@ -86,7 +107,7 @@ export function servicesReached({ services, workloads }: Scenario, s: number): S
 }
 
 /** Why service `s` may fail although one of the services of a call with fallbacks is up; null if they carry the load. */
-export function whyFallbackMayFail(scenario: Scenario, s: number, callees: readonly number[]): string | null {
+export function whyFallbackMayFail(scenario: Scenario, s: number, callees: readonly number[]): UncountedCall | null {
   const { services } = scenario
   if (callees.length === 1) return null
   for (const shift of loadShiftsOf(scenario)) {
@@ -95,7 +116,7 @@ export function whyFallbackMayFail(scenario: Scenario, s: number, callees: reado
     const overloaded = alwaysNeeded(services[s]).includes(from) ? null : overloadedBy(scenario, shift)
     if (overloaded === null) continue
     const lost = services[from].id
-    return `${overloaded.id} may not carry the load without ${lost}: give it more \`concurrency\`, give ${services[s].id} \`depends-on: ${lost}\`, ${OR_REQUESTS}`
+    return boundedByDependency(`${overloaded.id} may not carry the load without ${lost}`, services[s].id, lost)
   }
   return null
 }

@@ -1,7 +1,9 @@
 import { exp, log } from '../../base/numerics/index.js'
 import { parseRatio } from '../../base/units/index.js'
 import { DISTRIBUTION_NAMES } from '../shape/distribution.js'
-import { along, quantityOf, rangeOf, roundedPercent, type ValueRange } from '../text/range.js'
+import { withPlaceholdersFilled } from '../text/placeholders.js'
+import { along, rangeOf, roundedPercent, type ValueRange } from '../text/range.js'
+import { scaled, withUpTime } from '../text/scaling.js'
 import { type MapEntry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'
 import { uncertainIn } from '../text/uncertain.js'
 import { usesIn, VALUES, withoutUnusedValues } from '../text/values.js'
@@ -93,36 +95,12 @@ function scaledShare(written: Tree, factor: number): Found | null {
   }
 }
 
-/** Multiplies all durations and rates. Null if there are none, or if one of them is uncertain by itself. */
-export function scaled(tree: Tree, by: number): Tree | null {
-  let changed = false
-  let uncertain = false
-  const result = mapTree(tree, part => {
-    uncertain ||= uncertainIn(part) !== null
-    if (part.kind !== 'scalar') return null
-    const ends = part.text.split('..').map(quantityOf)
-    if (!ends.every(end => end !== null) || !ends.some(({ unit, value }) => unit.endsWith('s') && value > 0))
-      return part
-    changed = true
-    return withText(part, ends.map(end => end.write(end.value * by)).join('..'))
-  })
-  return changed && !uncertain ? result : null
-}
-
-/** The availability that results if the up time is multiplied and the repair stays. Null if it is uncertain. */
-export function withUpTime(availability: Tree, by: number): Tree | null {
-  const parsed = availability.kind === 'scalar' ? parseRatio(availability.text) : null
-  if (availability.kind !== 'scalar' || !parsed?.ok) return null
-  const { value, complement } = parsed.value
-  return withText(availability, `${roundedPercent((100 * value * by) / (value * by + complement))}%`)
-}
-
 type Found = Pick<UncertainInput, 'range' | 'factor'> & { valueAt(share: number): Tree }
 
 /** Aliases of one YAML anchor are one input. */
 function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | null): UncertainInput[] {
   const all = new Map<Tree, Found & { readonly keys: string[] }>()
-  mapTree(withoutUnusedValues(tree), (part, path) => {
+  mapTree(withPlaceholdersFilled(withoutUnusedValues(tree)), (part, path) => {
     if (path[0] === 'variants') return part
     const found = find(part, path)
     if (found === null) return null

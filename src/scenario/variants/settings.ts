@@ -1,6 +1,7 @@
 import { root } from '../language/root.js'
 import type { Original } from '../load.js'
 import { DISTRIBUTION_NAMES } from '../shape/distribution.js'
+import { withPlaceholdersFilled } from '../text/placeholders.js'
 import { flowOf } from '../text/print-tree.js'
 import { type MapTree, mapTree, type Path, type Tree } from '../text/tree.js'
 import { VALUES } from '../text/values.js'
@@ -36,7 +37,7 @@ export function settingsOf({ tree }: Original, read: MapTree): FileSetting[] {
       if (value !== null) found.set(path, { path, value, isDefault })
       return value === null ? null : part
     })
-  collect(tree, false, ([section]) => [VALUES, ...SYSTEM, 'kubernetes'].includes(section))
+  collect(withPlaceholdersFilled(tree), false, ([section]) => [VALUES, ...SYSTEM, 'kubernetes'].includes(section))
   collect(
     root.complete(read) as MapTree,
     true,

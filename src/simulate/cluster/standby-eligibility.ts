@@ -51,6 +51,7 @@ const ofService: Keys<Service> = [
   'notModelled',
   'uncountedCall',
   'checkTime',
+  'turnedOff',
   'hours',
 ]
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed']

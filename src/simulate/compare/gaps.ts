@@ -35,8 +35,13 @@ export function limitsOfGaps(
     const twin = ofOther?.find(({ id }) => id === gap.id)
     const isShared = twin !== undefined || (other !== undefined && ofOther === undefined)
     const ofTwin = twin === undefined ? amount : amountOf(twin, measure, other!)
-    const isMissingFact = gap.withStartingValue === undefined
-    const shared = amount < Infinity ? Math.max(0, amount - ofTwin) : isForTarget && isMissingFact ? Infinity : 0
+    const isMissingFact = gap.tries === undefined
+    const shared =
+      amount < Infinity && gap.worst === undefined
+        ? Math.max(0, amount - ofTwin)
+        : isForTarget && isMissingFact
+          ? Infinity
+          : 0
     const worse = isShared ? shared : amount
     const [below, above] = traitsOf(measure.metric).higherIsBetter ? [worse, 0] : [0, worse]
     return { kind: 'gap', why: sentenceOf(gap), below, above }

@@ -42,12 +42,7 @@ const batch = 20
  * @throws RangeError when traffic is to be left out of a scenario with expectations about requests
  * @throws KernelLimitError when a trial exceeds the scenario's limit of events
  */
-export function runStudy(written: Scenario, asked: StudyOptions): Promise<RunResult> {
-  return runStages(written, asked, [])
-}
-
-/** @param filled see `decideByStartingValues` */
-async function runStages(written: Scenario, asked: StudyOptions, filled: readonly string[]): Promise<RunResult> {
+export async function runStudy(written: Scenario, asked: StudyOptions): Promise<RunResult> {
   const options = withTrafficOfRun(written, asked)
   const varied = vary(written, options)
   let study: Study | null = null
@@ -57,7 +52,7 @@ async function runStages(written: Scenario, asked: StudyOptions, filled: readonl
     const forced = await study.addSideRuns(first)
     const ending = await study.continueOpenTargets(forced)
     const sampled = await study.sampleRequests()
-    return await study.collectResult(ending, sampled, filled)
+    return await study.collectResult(ending, sampled)
   } catch (error) {
     if (!hasTooManyEvents(error)) throw error
     throw withOffers(error, varied.scenario, options.seed ?? written.seed, 'nothing')
@@ -178,7 +173,7 @@ class Study {
     return { ...sampled, trials: withBalancerFigures(sampled.sample!.strata, sampled.trials) }
   }
 
-  async collectResult(ending: Ending, sampled: StudyTrials | null, filled: readonly string[]): Promise<RunResult> {
+  async collectResult(ending: Ending, sampled: StudyTrials | null): Promise<RunResult> {
     const { file = '<scenario>', text, trialsOnly, workers, stop, onStage, onTurn } = this.#options
     const { scenario, ...variation } = this.#varied
     onStage?.('result')
@@ -194,7 +189,7 @@ class Study {
     const { trials, sample, drawn } = sampled ?? this.#trials
     const study = studyIn(this.#plan, trials, context, { sample, drawn })
     const execution = { seed: context.seed, workers, stop, trialsOnly, onTurn }
-    const judged = await decideByStartingValues(study, judgeTargets(study, context), runStages, execution, filled)
+    const judged = await decideByStartingValues(study, judgeTargets(study, context), runStudy, execution)
     const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }, judged))
     return text === undefined ? result : { ...result, text, ...findWorstOutage(scenario, result) }
   }

@@ -32,7 +32,7 @@ import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
 import { overlapsWithDown } from './failover/member-shares.js'
 import { overPageDelays } from './failover/page-delays.js'
-import { findGaps, openByGaps } from './gaps/gaps.js'
+import { findGaps, openByGaps, whyOpenByFormula } from './gaps/gaps.js'
 import type { Model } from './model.js'
 import { besideFirstOutage, firstOutageFor, periodsBrokenFor } from './over-time/targets.js'
 import { presetDoubt } from './preset-limits.js'
@@ -100,7 +100,11 @@ export function judged(
       why,
       asWritten: asWritten(unit, op, threshold, { value: observed, low, high }),
       ...beside,
-      ...(open !== null && { verdict: 'unknown', withdrawn: 'pass', why: open.why }),
+      ...(open !== null && {
+        verdict: 'unknown',
+        withdrawn: 'pass',
+        why: whyOpenByFormula(model.scenario, expectation, open),
+      }),
     }
   })
 }

@@ -45,8 +45,17 @@ export { judged, overall } from './expectations.js'
 export { rateOfStops } from './failover/leader-rates.js'
 export { outlastingService } from './failover/short-store-outages.js'
 export { formulaFor } from './formula.js'
-export { type Gap, OF_FAILURES, OF_REQUESTS, sentenceOf, withChange } from './gaps/gap.js'
-export { findGaps, notesOnGaps, openByGaps } from './gaps/gaps.js'
+export { type Gap, OF_FAILURES, OF_REQUESTS, sentenceOf, statedBy } from './gaps/gap.js'
+export {
+  blameByFormula,
+  findGaps,
+  notesOnGaps,
+  type OpenByGaps,
+  openByGaps,
+  triedScenarios,
+  whyOpenByFormula,
+} from './gaps/gaps.js'
+export { blamePlaceholder } from './gaps/placeholders.js'
 export { withGaps } from './gaps/widening.js'
 export { largestFirst } from './largest-first.js'
 export { leftOutOf } from './left-out.js'
@@ -55,9 +64,7 @@ export { figuresOverTime } from './over-time/targets.js'
 export { hasUnmodelledFault, meetsUnmodelledFault, notesOnUnmodelledFaults, presetDoubt } from './preset-limits.js'
 export {
   RANGES_PER_ANSWER,
-  type SolvedTarget,
   sharesByFormula,
-  solvedTargets,
   strongestInput,
   WORK_OF_START,
 } from './range-shares.js'
@@ -69,6 +76,7 @@ export { whyLagIsNeeded } from './replication/unstated-lag.js'
 export { outagePrices, runningCost } from './running-cost.js'
 export { notesOnShards, shardsDownBounds } from './shards-down.js'
 export { notesOnShocks } from './shocks/notes.js'
+export { type SolvedTarget, solvedTargets } from './solved-targets.js'
 export { type CutSetsAsked, cutSetsOf } from './structure/cut-sets.js'
 export type { ModelImportance } from './structure/importance.js'
 export { componentImportances, groupImportances } from './structure/importance.js'

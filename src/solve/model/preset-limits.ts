@@ -1,7 +1,8 @@
 /** The limits of presets that a scenario meets. Each is on the product's page, and keeps open the targets that it could change. */
+
 import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
-import { SECOND } from '../../base/units/index.js'
+import { printDuration, SECOND } from '../../base/units/index.js'
 import {
   isAbout,
   isAboutData,
@@ -9,13 +10,17 @@ import {
   type MetricBounds,
   type MetricFamily,
   type Note,
+  type ScenarioEdit,
   traitsOf,
   type VerdictDoubt,
 } from '../../results/index.js'
 import {
+  type FaultTime,
   faultsWithCoverage,
   followsReplication,
+  isOfLinks,
   leaderStruck,
+  linesToWrite,
   type Measure,
   mayLead,
   messagesHit,
@@ -25,16 +30,21 @@ import {
   productOf,
   type Scenario,
   type Service,
+  timeOfAll,
+  timeOfFault,
 } from '../../scenario/index.js'
-import { serviceMeasured } from './gaps/gap.js'
-import { SLIGHT_SHARE, withFailedShare } from './gaps/widening.js'
+import { asOutages } from './gaps/as-outages.js'
+import { type Gap, OF_FAILURES, sentenceOf, serviceMeasured } from './gaps/gap.js'
+import { SLIGHT_SHARE, shareOfGap, withFailedShare, withGaps } from './gaps/widening.js'
 import { lateMessagesFor } from './late-messages.js'
 import { unseenByData } from './replication/unseen-by-data.js'
-import { whyLagIsNeeded } from './replication/unstated-lag.js'
+import { lineForLag, whyLagIsNeeded } from './replication/unstated-lag.js'
 import { askedBy } from './structure/needed.js'
 
 interface PresetLimit {
   readonly why: string
+  /** What to write, unless `why` says that. */
+  readonly remedy?: string
   /** The metrics that it can change, and whether the product may be worse than the preset or better. */
   readonly families: readonly MetricFamily[]
   readonly product: 'worse' | 'better'
@@ -42,9 +52,14 @@ interface PresetLimit {
   readonly factor?: number
   /** The share of the time, or of the requests, that it can fail; absent without a bound. */
   readonly share?: number
+  /** The outages that it can cause at worst. They bound time and requests, but not what becomes of data. */
+  readonly waits?: Gap['waits']
 }
 
 type LimitFinder = (scenario: Scenario, service: Service) => PresetLimit | null
+
+const downFor = (scenario: Scenario, service: Service, times: readonly FaultTime[]): Pick<Gap, 'waits'> =>
+  asOutages(scenario, [scenario.services.indexOf(service)], timeOfAll(times))
 
 const OF_DOWNTIME: readonly MetricFamily[] = ['uptime', 'periods', 'minutes', 'leader', 'requests']
 
@@ -91,13 +106,14 @@ function cutsIn(scenario: Scenario, { members }: Service) {
 const shortPartitions: LimitFinder = (scenario, service) => {
   if (service.redundancy.kind !== 'consul') return null
   const timeout = service.redundancy.config.multiplier * SECOND
-  const found = cutsIn(scenario, service).find(({ fault }) => {
-    const length = mean(fault.duration)
-    return length >= timeout / 2 && length < timeout
-  })
-  if (found === undefined) return null
-  const why = `Consul's leader steps down during ${found.fault.id}, and that of the preset does not`
-  return { why, families: [...OF_DOWNTIME, 'outages'], product: 'worse' }
+  const found = cutsIn(scenario, service)
+    .map(({ fault }) => fault)
+    .filter(({ duration }) => mean(duration) >= timeout / 2 && mean(duration) < timeout)
+  if (found.length === 0) return null
+  const line = linesToWrite(scenario, { path: ['faults', found[0].id, 'for'], value: printDuration(2 * timeout) })
+  const why = `Consul's leader steps down during ${found[0].id}, and that of the preset does not; ${line} for the worst case`
+  const times = found.map(fault => timeOfFault(scenario, fault))
+  return { why, families: [...OF_DOWNTIME, 'outages'], product: 'worse', ...downFor(scenario, service, times) }
 }
 
 const chainedSecondaries: LimitFinder = (scenario, service) => {
@@ -125,7 +141,7 @@ const uncountedLag: LimitFinder = (scenario, service) => {
     .filter(({ effect }) => natureOf(effect.kind) === 'stop' && leaderStruck(effect) < 0)
     .map(({ effect }) => nodesStruck(scenario, effect, inside))
     .filter(nodes => holders.some(n => !nodes.includes(n)))
-  const why = `Patroni promotes no replica that is far behind; give ${id} a block \`replication\` to simulate that`
+  const why = `Patroni promotes no replica that is far behind; ${lineForLag(scenario, id)}`
   const limit = { why, families: OF_DOWNTIME, product: 'worse' } as const
   if (holders.every(n => strikes.some(nodes => nodes.includes(n)))) return limit
   return holders.length === 2 && holders.every(n => scenario.nodes[n].failures.length > 0)
@@ -136,13 +152,14 @@ const uncountedLag: LimitFinder = (scenario, service) => {
 /** `DefaultLockRetryTime` in Consul's api/lock.go. */
 const LOCK_RETRY = 5 * SECOND
 
-const blockedLocks: LimitFinder = (_, { id, redundancy }) => {
+const blockedLocks: LimitFinder = (scenario, { id, redundancy }) => {
   if (redundancy.kind !== 'consul-lock' || redundancy.config.lockDelay % LOCK_RETRY === 0) return null
   const { lockDelay } = redundancy.config
-  const why = `Consul's client tries the lock of ${id} only every 5s; round lock-delay up to a multiple of that`
+  const rounded = Math.ceil(lockDelay / LOCK_RETRY) * LOCK_RETRY
+  const line = { path: ['services', id, 'protocol', 'consul-lock', 'lock-delay'], value: printDuration(rounded) }
+  const why = `Consul's client tries the lock of ${id} only every 5s; ${linesToWrite(scenario, line)}`
   // A failover includes the delay, so it grows by a smaller factor than the delay does.
-  const factor = (Math.ceil(lockDelay / LOCK_RETRY) * LOCK_RETRY) / lockDelay
-  return { why, families: OF_DOWNTIME, product: 'worse', factor }
+  return { why, families: OF_DOWNTIME, product: 'worse', factor: rounded / lockDelay }
 }
 
 /** Nothing is known of what such a fault does, so it can change all that depends on the service's reaction. */
@@ -160,16 +177,41 @@ const OF_REACTIONS: readonly MetricFamily[] = [
 
 const unmodelledFault: LimitFinder = (scenario, asked) => {
   const service = asked.readsOf === undefined ? asked : scenario.services[asked.readsOf]
-  const [fault] = faultsWithCoverage(scenario, service, 'not-modelled')
-  if (fault === undefined) return null
-  const why = `the preset ${productOf(service)!.name} of ${service.id} does not model ${fault.kind} (${fault.name})`
-  return { why, families: OF_REACTIONS, product: 'worse' }
+  const faults = faultsWithCoverage(scenario, service, 'not-modelled')
+  if (faults.length === 0) return null
+  const [{ kind, name }] = faults
+  const why = `the preset ${productOf(service)!.name} of ${service.id} does not model ${kind} (${name})`
+  const times = faults.map(({ time }) => time!())
+  const remedy = asCrash(scenario, service, name)
+  return { why, remedy, families: OF_REACTIONS, product: 'worse', ...downFor(scenario, service, times) }
+}
+
+/** Every preset knows what a crash does. A fault on links takes no node away, so its place is taken by a partition. */
+function asCrash(scenario: Scenario, service: Service, name: string): string {
+  const effect = scenario.faults.find(({ id }) => id === name)?.effect
+  if (effect === undefined) return `write it as a failure that crashes the nodes of ${service.id}`
+  const struck = effect.kind === 'one-way' ? effect.from : nodesStruck(scenario, effect, nodesInside(scenario))
+  const names = `[${struck.flatMap(n => scenario.nodes[n]?.id ?? []).join(', ')}]`
+  const at = (key: string, value: string | null): ScenarioEdit => ({ path: ['faults', name, key], value })
+  const lines = [
+    at(effect.kind, null),
+    at('factor', null),
+    at(effect.kind === 'one-way' ? 'partition' : 'crash', names),
+  ]
+  const length = effect.kind === 'clock-step' ? [at('by', null), at('for', printDuration(Math.abs(effect.by)))] : []
+  return `to take those nodes away instead, ${linesToWrite(scenario, ...lines, ...length)}`
 }
 
 const lateMessages: LimitFinder = (scenario, service) => {
   const found = lateMessagesFor(scenario, service).sort((a, b) => b.share - a.share)
   if (found.length === 0) return null
-  return { why: found[0].why, families: OF_REACTIONS, product: 'worse', share: sum(found.map(({ share }) => share)) }
+  const limit = { why: found[0].why, families: OF_REACTIONS, product: 'worse' } as const
+  const share = sum(found.map(one => one.share))
+  // If the network alone makes nothing late, the faults cost at most their time.
+  const isOfFaults = lateMessagesFor({ ...scenario, faults: [] }, service).length === 0
+  const times = scenario.faults.filter(({ effect }) => isOfLinks(effect)).map(fault => timeOfFault(scenario, fault))
+  const { waits } = isOfFaults ? downFor(scenario, service, times) : {}
+  return { ...limit, share, ...(waits && waits.rate * waits.mean < share && { waits }) }
 }
 
 const isUnmodelled = (scenario: Scenario, s: number): boolean =>
@@ -228,8 +270,13 @@ export function presetDoubt(scenario: Scenario, target: Measure, before: MetricB
   const { higherIsBetter = false } = traitsOf(target.metric)
   const most = largestValueOf(target.metric)
   let { low, high } = before
-  for (const { product, factor = Infinity, share } of limits) {
-    const byShare = share === undefined ? null : withFailedShare(scenario, target, { low, high }, share)
+  for (const { product, factor = Infinity, share, waits } of limits) {
+    const byShare =
+      waits !== undefined && isAbout(target.metric, ...OF_FAILURES, 'leader')
+        ? withGaps(scenario, target, { low, high }, [{ waits }])
+        : share === undefined
+          ? null
+          : withFailedShare(scenario, target, { low, high }, share)
     const isBounded = factor < Infinity && !higherIsBetter
     if (byShare !== null) ({ low, high } = byShare)
     else if ((product === 'worse') === higherIsBetter) low = isBounded ? low / factor : 0
@@ -237,6 +284,6 @@ export function presetDoubt(scenario: Scenario, target: Measure, before: MetricB
   }
 
   // The limit with the largest share is named.
-  const [{ why }] = limits.sort((a, b) => (b.share ?? 1) - (a.share ?? 1))
-  return { low, high, kind: 'preset-limit', why }
+  const [named] = limits.sort((a, b) => shareOfGap(b) - shareOfGap(a))
+  return { low, high, kind: 'preset-limit', why: sentenceOf(named) }
 }

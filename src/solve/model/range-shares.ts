@@ -2,22 +2,10 @@
 import { log } from '../../base/numerics/index.js'
 import { byCorrelation } from '../../base/statistics/index.js'
 import { decide, type MetricBounds, type RangeShare, rangeShareOf, type Verdict } from '../../results/index.js'
-import { breaches } from '../../scenario/assumptions/index.js'
-import {
-  dependsOnUnrepaired,
-  type Expectation,
-  plannedCauses,
-  type Scenario,
-  unplannedTargets,
-} from '../../scenario/index.js'
+import type { Expectation, Scenario } from '../../scenario/index.js'
 import { metricNamed, type Original, RangeDraws, workOfReading } from '../../scenario/variants/index.js'
-import { AnalysisLimitError } from '../bdd/index.js'
-import { shareOfTimeFor } from './expectations.js'
-import { outlastingService } from './failover/short-store-outages.js'
-import { boundsWithGaps } from './gaps/gaps.js'
-import { Model } from './model.js'
-import { presetDoubt } from './preset-limits.js'
-import { UnplannedModel } from './unplanned.js'
+import type { Model } from './model.js'
+import { type SolvedTarget, solvedTargets } from './solved-targets.js'
 
 /** What any command costs before its first trial or formula, in events of a simulation. */
 export const WORK_OF_START = 150_000
@@ -32,38 +20,6 @@ const TAIL = 0.025
 
 /** With fewer draws than log(0.025) / log(certainty), even all of them could not show it. Twice as many allow for a miss. */
 const drawsToShow = (certainty: number): number => Math.ceil((2 * log(TAIL)) / log(certainty))
-
-/** The long-run figure of a target, in its unit. */
-export interface SolvedTarget extends MetricBounds {
-  readonly value: number
-}
-
-/** For each target its figure with bounds, as `solve` judges it; null where formulas have none. */
-export function solvedTargets(
-  scenario: Scenario,
-  targets: readonly Expectation[],
-  limits?: Model['limits'],
-): (SolvedTarget | null)[] {
-  const none = targets.map(() => null)
-  if (breaches(scenario, 'fault-tree').length > 0) return none
-  try {
-    const model = new Model(scenario, undefined, limits)
-    if (outlastingService(model) !== undefined) return none
-    const hasUnplanned = targets.some(({ unplanned }) => unplanned) && plannedCauses(scenario).length > 0
-    const withoutMaintenance = hasUnplanned ? new UnplannedModel(unplannedTargets(scenario), undefined, limits) : model
-    return targets.map(target => {
-      const found = shareOfTimeFor(target.unplanned ? withoutMaintenance : model, target)!
-      const bounds = { low: found.low, high: found.high ?? Infinity }
-      const { low, high } = boundsWithGaps(scenario, target, presetDoubt(scenario, target, bounds) ?? bounds)
-      // A part without repair has failed in the long run, but a new system may be up all the time.
-      if (!dependsOnUnrepaired(scenario, target)) return { value: found.observed, low, high }
-      return { value: found.observed, ...(target.metric === 'nines' ? { low, high: Infinity } : { low: 0, high }) }
-    })
-  } catch (error) {
-    if (error instanceof AnalysisLimitError) return none
-    throw error
-  }
-}
 
 /** @param work of the answer for the middle of the ranges, in events */
 export function sharesByFormula(

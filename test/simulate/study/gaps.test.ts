@@ -28,18 +28,18 @@ describe.each(['run', 'solve'])('in %s, a fact that the figures lack', command =
     ['errors without requests', shop('', ', errors: 5%'), '5% of its attempts'],
     [
       'a node outside the zones of its region',
-      shop('regions: { eu: { zones: { a: { mtbf: 1y, mttr: 8h } } } }', '', 'web: { in: eu, mtbf: 1y, mttr: 1m }'),
+      shop('regions: { eu: { zones: { a: { mtbf: 1y, mttr: 18h } } } }', '', 'web: { in: eu, mtbf: 1y, mttr: 1m }'),
       'is in no zone',
     ],
     [
       'an erased only copy',
       shop('', '', 'web: { failures: { disk: { mtbf: 2y, mttr: 1h, effect: erase } } }'),
-      'write how the data returns',
+      'write `backup: { every: 1d, restore: 4h }` under `services.s`',
     ],
     [
       'other work on a dormant node',
       `nodes: { ${WEB} }
-services: { db: { on: web, standby: { dormancy: 0%, promotion: 1s } }, s: { on: web-2 } }\n${expecting('99%')}`,
+services: { db: { on: web, standby: { dormancy: 0%, promotion: 1s } }, s: { on: web-2 } }\n${expecting('99.99%')}`,
       'fail less while they are dormant',
     ],
     [

@@ -2,6 +2,7 @@ import { invalidEdits } from '../refused-edits.js'
 import { adviceOfRunApplies, adviceOfSolveApplies } from './invariants/advice-applies.js'
 import { adviceHolds } from './invariants/advice-holds.js'
 import { boundsHold } from './invariants/bounds-hold.js'
+import { doubtsAreBounded } from './invariants/doubts-are-bounded.js'
 import { faultsAct } from './invariants/faults-act.js'
 import { fewTrialsHold } from './invariants/few-trials-hold.js'
 import { figuresOfRunArePossible, figuresOfSolveArePossible } from './invariants/figures-are-possible.js'
@@ -34,6 +35,7 @@ export const INVARIANTS = {
   'bounds of solve hold': boundsHold,
   'few trials hold': fewTrialsHold,
   'a pass holds with the starting values': startingValuesHold,
+  'a doubt costs no more than its worst case': doubtsAreBounded,
   'targets change nothing': targetsChangeNothing,
   'names change nothing': namesChangeNothing,
   'an unrelated service changes nothing': unrelatedServiceChangesNothing,

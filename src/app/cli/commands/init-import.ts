@@ -106,7 +106,7 @@ export async function imported(
 
 /** The start of the file that keeps the team's figures, with the draft's first MTBF as an example. */
 function linesOfOwnFile(draft: string, path: string): string[] {
-  const example = /^ {2}([\w-]+-mtbf: \w+) /m.exec(draft)?.[1]
+  const example = /^ {2}([\w-]+-mtbf): \{ placeholder: (\w+)/m.exec(draft)?.slice(1).join(': ')
   if (path === '-' || example === undefined) return []
   const name = basename(path)
   return [

@@ -83,14 +83,18 @@ function describeTarget(target: ExpectationResult, format: ReportFormat, details
   return [...rangesLines(target, format), ...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
 }
 
-/** The one command that would decide all targets that more trials can decide. */
-function decidingCommand({ expectations, trials, scenario }: RunResult): Fact[] {
-  const more = Math.max(0, ...expectations.map(({ moreTrials }) => moreTrials ?? 0))
-  if (more === 0 || trials.incomplete) return []
-  // Two digits, rounded up.
+/** The trials that would decide all targets which more trials can decide, rounded up to two digits. */
+export function trialsToDecide({ expectations, trials }: RunResult): number {
+  const needed = trials.done + Math.max(0, ...expectations.map(({ moreTrials }) => moreTrials ?? 0))
   let unit = 1
-  while (trials.done + more > 100 * unit) unit *= 10
-  const count = Math.ceil((trials.done + more) / unit) * unit
+  while (needed > 100 * unit) unit *= 10
+  return Math.ceil(needed / unit) * unit
+}
+
+function decidingCommand(result: RunResult): Fact[] {
+  const { expectations, trials, scenario } = result
+  if (trials.incomplete || expectations.every(({ moreTrials }) => !moreTrials)) return []
+  const count = trialsToDecide(result)
   const command = shellCommand(['nines', 'run', operand(scenario.file), '--trials', `${count}`, ...scenario.options])
   return [{ label: 'to decide', value: `run ${counted(count, 'trial')}:`, command }]
 }

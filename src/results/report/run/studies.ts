@@ -18,7 +18,7 @@ import { designName } from '../format/heading.js'
 import { availabilityInterval, counted } from '../format/numbers.js'
 import { lowestShareText, rangesText } from '../format/ranges.js'
 import { duringText } from '../format/service-hours.js'
-import { figureOf, mainSubjects, riskLines, risksText, subjectOf } from './answer.js'
+import { figureOf, mainSubjects, riskLines, risksText, subjectOf, trialsToDecide } from './answer.js'
 import { totalLine } from './brief.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { isReplicated, lossRanking } from './data-facts.js'
@@ -26,7 +26,7 @@ import { withExactFigures } from './exact-figures.js'
 import { renderJunit } from './junit.js'
 import { findingOf, missedText } from './record-facts.js'
 import { runReport } from './report.js'
-import { scopeOfRun, shortLines, whyWithdrawn } from './verdict-scope.js'
+import { scopeOfRun, shortLines, whyOpen } from './verdict-scope.js'
 
 export interface StudiesOptions extends TextOptions {
   /** Print only the verdict line of each, or in Markdown its summary. */
@@ -82,7 +82,8 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
     `${text} ${value}${duringText(subject)}`,
     target?.verdict === 'fail' && subject && mainCause(subject, target),
     risks && `with ${risks}`,
-    target && !result.record && whyWithdrawn(target),
+    target && !(result.record && target.withdrawn) && whyOpen(target),
+    target?.moreTrials && `\`trials: ${trialsToDecide(result)}\` would probably decide it`,
     lowestShareText(result.expectations, target),
     ...shortLines(scopeOfRun(result), target),
     missedText(result.record),

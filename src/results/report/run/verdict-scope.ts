@@ -79,9 +79,8 @@ export const shortLines = (lines: readonly ScopeLine[], shown: AnyTarget | undef
     short === undefined ? [] : [target === shown ? short : `${target.subject}: ${short}`],
   )
 
-/** What `--quiet` says of a figure that meets its target without a pass. Ranges and records have words of their own. */
-export const whyWithdrawn = ({ withdrawn, ranges, why }: AnyTarget): string =>
-  withdrawn === 'pass' && ranges === undefined ? why : ''
+/** What `--quiet` says of an inconclusive target. */
+export const whyOpen = (target: AnyTarget): string => (target.verdict === 'unknown' ? target.why : '')
 
 /** For a page, where the lines stand apart from their targets. Those about another service than the first name it. */
 export const linesWithSubjects = (lines: readonly ScopeLine[], first: AnyTarget | undefined): string[] =>

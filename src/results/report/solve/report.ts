@@ -19,7 +19,7 @@ import { outcomeText } from '../run/advice-figure.js'
 import { totalLine } from '../run/brief.js'
 import { rowsOfCauses } from '../run/cause-rows.js'
 import { solvedDurabilitySections } from '../run/durability-facts.js'
-import { scopeOfSolution, shortLines, whyWithdrawn } from '../run/verdict-scope.js'
+import { scopeOfSolution, shortLines, whyOpen } from '../run/verdict-scope.js'
 import { answerOf, figureRow, mainServices, periodOf, targetsOf } from './answer.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { distinctChanges } from './changes.js'
@@ -80,7 +80,7 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
   const parts = [
     row && `${row.text} ${row.value}${duringText(service)}`,
     cause && `${percent(cause.downtime, 1)} caused by: ${cause.label}`,
-    target && whyWithdrawn(target),
+    target && whyOpen(target),
     lowestShareText(result.expectations, target),
     ...shortLines(scopeOfSolution(result), target),
     open > 0 && `${open} of ${result.expectations.length} not solved`,

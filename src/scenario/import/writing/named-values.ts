@@ -23,9 +23,17 @@ export function namesOf(entries: readonly OutputEntry[]): (written: OutputEntry)
   return ({ name, group }) => (group === undefined || groups.get(group)!.length > 1 ? name : undefined)
 }
 
-/** A time, a rate or a share. Other guesses, such as `needs`, describe the structure and stay where they apply. */
-const isGuessedFigure = ({ guessed, key, value }: OutputEntry): boolean =>
-  guessed === true && key !== '-' && Boolean(quantityOf(value as string)?.unit)
+/** These numbers say how members work together, or name something. Twice as much of them means nothing. */
+const CHOICES = /^(-|needs|quorum|acks|w|replication_factor|other-replicas|error-status|release)$/
+
+/** A time, a rate, a share, an amount or a distribution. Other guesses describe the structure, and stay where they apply. */
+function isGuessedFigure({ guessed, key, value }: OutputEntry): boolean {
+  if (guessed !== true || typeof value !== 'string' || CHOICES.test(key)) return false
+  return value
+    .replace(/^\{ (exponential|timeout): (.*) \}$/, '$2')
+    .split('..')
+    .every(quantityOf)
+}
 
 const RESERVED: ReadonlySet<string | undefined> = new Set(Object.values(figures).map(({ name }) => name))
 
@@ -60,7 +68,10 @@ export function withNamedValues(entries: readonly OutputEntry[]): OutputEntry[] 
     const wanted = nameOf(written, path)
     if (wanted === undefined) return written
     const name = valid(wanted)
-    if (!values.has(name)) values.set(name, { ...written, key: name })
+    if (!values.has(name)) {
+      const value = isGuessedFigure(written) ? `{ placeholder: ${written.value} }` : written.value
+      values.set(name, { ...written, key: name, value })
+    }
     return entry(written.key, `$${name}`)
   }
   const named = entries.map(one => visit(one, []))

@@ -37,7 +37,7 @@ export function print(
   page.addComment(
     !hasGuesses(entries)
       ? 'Make your changes in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands.'
-      : 'Values marked FILL IN are placeholders for what the files do not contain. Every report counts them. Replace them in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands. Other comments name the file and line of a value, or a default of its product.',
+      : 'Values marked FILL IN are placeholders for what the files do not contain. A target passes only if it also holds with every `placeholder` twice as bad. Replace them in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands. Other comments name the file and line of a value, or a default of its product.',
   )
   for (const remark of remarks) {
     const isItem = remark.startsWith('-')

@@ -44,7 +44,7 @@ const ofFault: Keys<Fault> = ['id', 'when', 'duration', 'repair', 'effect', 'pro
 // biome-ignore format: as above
 const ofService: Keys<Service> = [
   'id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'provider', 'stateful', 'forecastFactor', 'hours',
-  'notModelled', 'uncountedCall', 'checkTime', 'ofFallbacks',
+  'notModelled', 'uncountedCall', 'checkTime', 'turnedOff', 'ofFallbacks',
 ]
 const ofEffect = ['kind', 'nodes', 'domain', 'factor', 'service', 'share']
 

@@ -1,4 +1,4 @@
-export type Keys<T> = readonly (keyof T)[]
+export type Keys<T> = readonly (keyof T & string)[]
 
 /** Whether every key of `value` is among `keys`, or is empty. So a key that is new to the code is never overlooked. */
 export function hasOnly(value: object, keys: readonly string[]): boolean {

@@ -16,6 +16,7 @@ import { chanceOpeningDoubt, collapseDoubt } from './overload-doubts.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { longerHorizon } from './run-doubt.js'
 import { sampleMemoryDoubt } from './sample-memory.js'
 import { unevenFailoversDoubt } from './uneven-failovers.js'
 import { unfinishedDoubt } from './unfinished.js'
@@ -134,7 +135,7 @@ function cutOffFaultsDoubt(study: StudyTrials, target: AskedMetric, before: Esti
     low: Math.max(0, long.low - (short.low - before.low)),
     high: long.high + (before.high - short.high),
     kind: 'horizon',
-    why: cause.leftOut ?? `the horizon cuts off ${cause.label}`,
+    why: cause.leftOut ?? `the horizon cuts off ${cause.label}; ${longerHorizon(study.plan.scenario)}`,
     cause,
   }
 }

@@ -4,12 +4,14 @@
  */
 
 import { pow, sum } from '../../../base/numerics/index.js'
-import { formatDuration, formatRounded } from '../../../base/units/index.js'
+import { formatRounded } from '../../../base/units/index.js'
 import { isAbout, type Note } from '../../../results/index.js'
 import {
   countedYear,
   type Expectation,
   failsOver,
+  linesForHorizon,
+  linesToWrite,
   type Measure,
   type Scenario,
   standbyOf,
@@ -38,6 +40,7 @@ interface StartEffect {
   readonly service: number
   /** The share of time that the long run adds. */
   readonly added: number
+  readonly remedy: string
 }
 
 /** One warning, for the first of these services whose downtime depends on a first leader. */
@@ -45,13 +48,13 @@ export const firstLeaderNotes = (study: StudyTrials, subjects: readonly string[]
   findStartEffect(study, subjects).map(({ note }) => note)
 
 export const firstLeaderGaps = (study: StudyTrials, { metric, subject }: Measure): Gap[] =>
-  findStartEffect(study, isAbout(metric, 'uptime') ? [subject] : []).map(({ service, added }) => ({
+  findStartEffect(study, isAbout(metric, 'uptime') ? [subject] : []).map(({ service, added, remedy }) => ({
     id: `${subject} first leader`,
     service,
     families: ['uptime'],
     share: Math.max(0, added),
     why: `${subject} does worse in the long run than with its first leader`,
-    remedy: 'write a longer `horizon`, or `failback: true` if you return to the first member',
+    remedy: `${remedy}, or write \`failback: true\` if you return to the first member`,
   }))
 
 function findStartEffect(study: StudyTrials, subjects: readonly string[]): StartEffect[] {
@@ -106,12 +109,14 @@ function effectOn(study: StudyTrials, model: Model, s: number, standbys: readonl
       ? ''
       : `, and may ${longRun > allowedShareOf(contested, year)! ? 'miss' : 'meet'} its target`
   const remedy =
-    horizon === undefined ? '`nines solve` gives it' : `write \`horizon: ${formatDuration(horizon)}\` to see it`
+    horizon === undefined
+      ? '`nines solve` gives it'
+      : `${linesToWrite(scenario, ...linesForHorizon(horizon))} to see it`
   const message =
     `the start decides this figure: ${firstLeaderText(scenario, main)}. ` +
     `In the long run ${id} is down about ${formatRounded(longRun * year)} a year, ` +
     `against ${formatRounded(seen * year)} within this horizon${verdict}; ${remedy}`
-  return { note: { code: 'R532', severity: 'warning', message, services: [id] }, service: s, added: -excess }
+  return { note: { code: 'R532', severity: 'warning', message, services: [id] }, service: s, added: -excess, remedy }
 }
 
 function firstLeaderText({ services, nodes }: Scenario, s: number): string {

@@ -4,8 +4,11 @@ import { inPercent, SECOND } from '../../../base/units/index.js'
 import { isAbout, isOfWorkload, unavailabilityAllowedBy } from '../../../results/index.js'
 import {
   hasUncountedFailures,
+  linesForRequests,
+  linesToWrite,
   type Measure,
   memberCountOf,
+  pathOfRequests,
   type Scenario,
   servicesReached,
   slowestWork,
@@ -79,7 +82,7 @@ function parallelRetries({ plan }: StudyTrials, workload: Workload): GapOfWorklo
       id: `${id} max_retries`,
       share: erring + shareStruck(plan, workload.service, () => true),
       why: `Envoy makes at most 3 retries to ${id} at once by default (max_retries), which is not modelled`,
-      remedy: 'write a `retry-budget`, which replaces that limit',
+      remedy: `${linesToWrite(plan.scenario, { path: [...pathOfRequests(plan.scenario, workload), 'retry-budget'], value: '20%' })}, which replaces that limit`,
     },
   ]
 }
@@ -124,7 +127,7 @@ function failuresBesideTime(study: StudyTrials, measure: Measure): Gap[] {
         service: s,
         families: ['uptime'],
         why: `${services[s].id} counts as up, but ${inPercent(share, 2)}% of the requests of ${id} fail, which is more than its error budget`,
-        remedy: `add a target on request-availability(${id})`,
+        remedy: linesToWrite(scenario, ...linesForRequests(scenario, service)),
       },
     ]
   })

@@ -1,8 +1,9 @@
 /** Doubts that come from where a trial ends. No number of trials closes them. */
+
 import { type Distribution, survivalQuantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { rateOf, type Scenario, serviceWithHours, timetablesOf } from '../../../scenario/index.js'
+import { rateOf, repetitionOf, type Scenario, serviceWithHours, timetablesOf } from '../../../scenario/index.js'
 import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
@@ -10,6 +11,7 @@ import { sourcesOfPart } from '../metrics/determined.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
 import { operationsOn } from '../unseen/index.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { horizonOfWhole, longerHorizon } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
 
 const OF_LENGTHS = new Set(['longest-outage', 'outage-length', 'mean-outage'])
@@ -52,7 +54,7 @@ export function endOfTrialsDoubt(
     high: Math.min(Number.MAX_SAFE_INTEGER, before.high + latest.rest),
     method: `${before.method}; with the rest of an outage that the horizon cuts off`,
     kind: 'horizon',
-    why: `${latest.label} is not over when a trial ends; use a longer horizon`,
+    why: `${latest.label} is not over when a trial ends; ${longerHorizon(plan.scenario)}`,
   }
 }
 
@@ -96,17 +98,17 @@ export function extraOccurrencesDoubt(study: StudyTrials, target: AskedMetric, b
     if (recurs === undefined || (planned && withoutMaintenance)) return []
     const surplus = 1 - (rateOf(recurs) * scenario.horizon) / times.filter(time => time < scenario.horizon).length
     const cause = sources.findIndex(source => source.id === id)
-    return surplus > SAME ? [{ id, cause, less: surplus * (cause < 0 ? 1 : shareOf(cause)), surplus }] : []
+    return surplus > SAME ? [{ id, recurs, cause, less: surplus * (cause < 0 ? 1 : shareOf(cause)), surplus }] : []
   })
   const less = Math.min(sum(extra.map(one => one.less)), Math.max(0, ...extra.map(one => one.surplus)))
   if (less === 0) return null
-  const { id } = extra.reduce((most, one) => (one.less > most.less ? one : most))
+  const { id, recurs } = extra.reduce((most, one) => (one.less > most.less ? one : most))
   return {
     ...scaledBounds(target, before, 1 - less, 1),
     method: `${before.method}; without what a trial has more often than the long run`,
     kind: 'horizon',
     ...(isRecorded && extra.every(({ cause }) => cause >= 0) && { bias: -less * before.value }),
-    why: `a trial has more of ${id} than the long run; use a horizon of whole periods`,
+    why: `a trial has more of ${id} than the long run; ${horizonOfWhole(scenario, repetitionOf(recurs).length)}`,
   }
 }
 
@@ -128,16 +130,16 @@ export function missingOperationsDoubt(study: StudyTrials, target: AskedMetric, 
     // `lateOperations` bounds one that no trial reaches.
     if (recurs === undefined || count === 0 || (planned && withoutMaintenance)) return []
     const shortfall = (rateOf(recurs) * scenario.horizon) / count - 1
-    return shortfall > SAME ? [{ id, more: shortfall * shareOfOperation(study, target, id) }] : []
+    return shortfall > SAME ? [{ id, recurs, more: shortfall * shareOfOperation(study, target, id) }] : []
   })
   const more = sum(missing.map(one => one.more))
   if (more === 0) return null
-  const { id } = missing.reduce((most, one) => (one.more > most.more ? one : most))
+  const { id, recurs } = missing.reduce((most, one) => (one.more > most.more ? one : most))
   return {
     ...scaledBounds(target, before, 1, 1 + more),
     method: `${before.method}; with the operations that a trial has less often than the long run`,
     kind: 'horizon',
-    why: `a trial has less of ${id} than the long run; use a horizon of whole periods`,
+    why: `a trial has less of ${id} than the long run; ${horizonOfWhole(scenario, repetitionOf(recurs).length)}`,
   }
 }
 

@@ -14,6 +14,7 @@ import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
 import { FOREVER, hasUnevenHours, remembered, type TimedCause, timedCauses } from '../unseen/index.js'
 import { widenedByShare } from './rare-draw-doubt.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { horizonOfWhole } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
 
 /** How much of a recurring cause falls within the hours, for each microsecond of them. */
@@ -83,8 +84,8 @@ export function hoursDoubt(study: StudyTrials, target: AskedMetric, before: Esti
     kind: 'horizon',
     why:
       label === undefined
-        ? 'a trial has other days than the long run; use a horizon of whole weeks'
-        : `${label} meets the hours otherwise in the long run; use a period and a horizon of whole weeks`,
+        ? `a trial has other days than the long run; ${horizonOfWhole(study.plan.scenario, WEEK)}`
+        : `${label} meets the hours otherwise in the long run; give it a period of whole weeks, and ${horizonOfWhole(study.plan.scenario, WEEK)}`,
   }
 }
 

@@ -1,5 +1,7 @@
 /** All trials share one sample of requests. Where its error keeps a target open, no number of trials can be promised. */
-import { type Expectation, needsCounting } from '../../../scenario/index.js'
+
+import { type Expectation, linesToWrite, needsCounting, type Scenario } from '../../../scenario/index.js'
+import { trialCount } from '../estimates/batch.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { isDecidedIn } from './trials-to-settle.js'
@@ -7,13 +9,22 @@ import { isDecidedIn } from './trials-to-settle.js'
 /** The metrics that can be measured with the error of the sample alone. */
 const OF_SAMPLE = ['request-availability', 'latency']
 
-const REMEDY = 'raise `requests` and lower `precision` under `traffic`'
+/** Half of the error takes four times the requests. */
+export function largerSample(scenario: Scenario): string {
+  const { precision, requests, floor } = scenario.traffic!
+  const [half, lower] = [precision, floor].map(share => `${Number((50 * share).toPrecision(2))}%`)
+  const value = `{ sampled: { precision: ${half}, floor: ${lower}, requests: ${Math.min(MOST_REQUESTS, 4 * requests)} } }`
+  return linesToWrite(scenario, { path: ['traffic'], value })
+}
+
+/** The largest value that `requests` may have. */
+const MOST_REQUESTS = 1e9
 
 /** Why the sample keeps an open target open; null if more trials can decide it. */
 export function whyOpenBySample(study: StudyTrials, target: Expectation): string | null {
   if (study.drawn !== undefined && needsCounting(target)) {
     const isDecided = isDecidedIn({ ...study, drawn: new Map(), longRun: true }, target)
-    return isDecided ? 'the sample of requests is too small; lower the `precision` and `floor` of `traffic`' : null
+    return isDecided ? `the sample of requests is too small; ${largerSample(study.plan.scenario)}` : null
   }
   if (study.sample === undefined || !OF_SAMPLE.includes(target.metric)) return null
   const alone = measured({ ...study, seenOnly: true, errorOf: 'sample' }, target)
@@ -23,6 +34,6 @@ export function whyOpenBySample(study: StudyTrials, target: Expectation): string
   // Half-widths add as squares. With half of the distance, the sample leaves 87% of it to the trials.
   if (2 * (distance > 0 ? high - value : value - low) <= Math.abs(distance)) return null
   return isDecidedIn({ ...study, errorOf: 'trials' }, target)
-    ? `the sample of requests is too small; ${REMEDY}`
-    : `it needs more trials and a larger sample of requests; ${REMEDY}`
+    ? `the sample of requests is too small; ${largerSample(study.plan.scenario)}`
+    : `it needs more trials and a larger sample of requests; ${largerSample(study.plan.scenario)} and ${linesToWrite(study.plan.scenario, { path: ['trials'], value: `${4 * trialCount(study.trials)}` })}`
 }

@@ -1,4 +1,5 @@
 /** Doubts about failures that feed themselves: a collapse that no trial saw end, and a breaker that chance can open. */
+
 import { sum } from '../../../base/numerics/index.js'
 import { clopperPearson } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
@@ -9,7 +10,9 @@ import { subjectOf } from '../estimates/subject.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { findCollapses, simulatedStrata } from '../sampled/index.js'
 import { enoughOutages } from '../unseen/index.js'
+import { largerSample } from './open-by-sample.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { longerHorizon } from './run-doubt.js'
 
 /**
  * The trials of workload `w` that end while requests still fail; null if the system is known to recover. Among many
@@ -38,8 +41,8 @@ export function collapseDoubt(study: StudyTrials, target: AskedMetric, before: E
     kind: 'collapse',
     why:
       study.sample === undefined
-        ? 'requests still fail when a trial ends, and may never recover; use a longer horizon'
-        : 'requests still fail when the simulation of a change stops, and may never recover',
+        ? `requests still fail when a trial ends, and may never recover; ${longerHorizon(study.plan.scenario)}`
+        : `requests still fail when the simulation of a change stops, and may never recover; ${largerSample(study.plan.scenario)}`,
   }
 }
 

@@ -1,7 +1,7 @@
 import { countUpTo } from '../../../base/statistics/index.js'
-import { formatDuration } from '../../../base/units/index.js'
+import { formatDuration, SECOND } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
-import { memberCountOf, type Scenario } from '../../../scenario/index.js'
+import { linesToWrite, memberCountOf, pathOfPods, type Scenario } from '../../../scenario/index.js'
 import { type Gap, OF_FAILURES } from '../../../solve/model/index.js'
 import type { ServiceSummary } from '../../tallies/index.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
@@ -37,8 +37,13 @@ export const probeNotes = (scenario: Scenario, trials: ProbedTrials): Note[] =>
   })
 
 export const probeGaps = (study: StudyTrials): Gap[] =>
-  findProbeWaits(study.plan.scenario, study.trials).map(({ service, name }) => {
-    const { id } = study.plan.scenario.services[service]
+  findProbeWaits(study.plan.scenario, study.trials).map(({ service, name, wait }) => {
+    const { scenario } = study.plan
+    const { id, pods } = scenario.services[service]
+    const set = scenario.kubernetes!.sets[pods!.set]
+    // Twice the longest wait, in whole seconds.
+    const value = `${Math.ceil((2 * wait) / SECOND)}s`
+    const line = { path: [...pathOfPods(set), `${name}-probe`, 'timeout'], value }
     return {
       id: `${id} probe`,
       service,
@@ -46,7 +51,7 @@ export const probeGaps = (study: StudyTrials): Gap[] =>
       // A restarted pod loses its work, and its load can then restart the others without end.
       ...(name === 'readiness' && { share: shareWhileUnready(study, service) }),
       why: `requests of ${id} wait longer than its ${name} probe may, and probes skip the queue here`,
-      remedy: "add capacity, shorten the `queue`, or raise the probe's `timeout`",
+      remedy: `add capacity, shorten the \`queue\`, or ${linesToWrite(scenario, line)}`,
     }
   })
 

@@ -1,5 +1,5 @@
 import { isOfWorkload, largestValueOf, type MetricBounds, traitsOf, type VerdictDoubt } from '../../../results/index.js'
-import { type Measure, type Scenario, sendsAgain, stormOf } from '../../../scenario/index.js'
+import { linesToWrite, type Measure, type Scenario, sendsAgain, stormOf } from '../../../scenario/index.js'
 
 /**
  * Chance alone can start a retry storm, once in millions of requests, and it may never end. A sample of the traffic
@@ -13,7 +13,7 @@ function unsampledStorm(scenario: Scenario, measure: Measure): string | null {
   if (overloaded === undefined) return null
   return (
     `retries can keep ${overloaded.id} overloaded, and sampled traffic may miss the start of such a storm; ` +
-    'shorten its queue, give the retries a budget, or simulate every request'
+    `shorten its queue, give the retries a budget, or ${linesToWrite(scenario, { path: ['traffic'], value: 'full' })}`
   )
 }
 

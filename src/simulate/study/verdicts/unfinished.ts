@@ -8,6 +8,7 @@ import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { longerHorizon } from './run-doubt.js'
 
 /** Chance leaves the number of arrivals within this many standard deviations. */
 const CHANCE = 4
@@ -31,7 +32,7 @@ export function unfinishedDoubt(study: StudyTrials, target: AskedMetric, before:
     ...before,
     high: share > tolerated ? Infinity : before.high + (failing ? share : 0),
     kind: 'unfinished-requests',
-    why: `${share < 0.01 ? inPercent(share, 1) : Math.round(100 * share)}% of the requests still waited at the end; use a longer horizon`,
+    why: `${share < 0.01 ? inPercent(share, 1) : Math.round(100 * share)}% of the requests still waited at the end; ${longerHorizon(study.plan.scenario)}`,
   }
 }
 

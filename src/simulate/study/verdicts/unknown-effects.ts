@@ -3,6 +3,7 @@
  * or for a key that only the simulation knows. Such effects may add up or never end, and each trial begins without them. So each
  * single trial must have a random fault many times, and more trials do not help.
  */
+
 import { log } from '../../../base/numerics/index.js'
 import { type Estimate, largestValueOf, type MetricBounds, needsRequests, traitsOf } from '../../../results/index.js'
 import { calledBy, findOwnPolicy, simulatedOnlyKeys } from '../../../scenario/index.js'
@@ -14,8 +15,9 @@ import type { StudyTrials } from '../run/study-trials.js'
 import { type FaultProcess, labelOfEqual } from '../unseen/fault-process.js'
 import { enoughOutages, faultProcessesOf } from '../unseen/index.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { longerHorizon } from './run-doubt.js'
 
-const REMEDY = 'use a longer horizon, or a fault with `at` in its place'
+const remedyIn = ({ scenario }: Plan): string => `${longerHorizon(scenario)}, or a fault with \`at\` in its place`
 
 const isCertain = ({ source, trials }: FaultProcess): boolean =>
   source.lifetime === null && trials.rate > 0 && (source.probability ?? 1) === 1
@@ -44,7 +46,7 @@ export function policyMemoryDoubt({ plan }: StudyTrials, target: AskedMetric, be
   const faults = faultProcessesOf(plan).filter(({ source }) => source.services.some(s => involved.has(s)))
   const rare = findRareInTrial(plan, faults)
   if (rare === null) return null
-  const why = `${rare} is too rare within a trial, and the policy of ${scenario.services[remembering].id} may remember it; ${REMEDY}`
+  const why = `${rare} is too rare within a trial, and the policy of ${scenario.services[remembering].id} may remember it; ${remedyIn(plan)}`
   return { ...before, ...worstEnd(target), kind: 'policy-memory', why }
 }
 
@@ -63,7 +65,8 @@ export function simulatedOnlyDoubt(
   const faults = faultProcessesOf(plan)
   const doubt = { ...before, ...worstEnd(target), kind: 'unknown-key' } as const
   const rare = findRareInTrial(plan, faults)
-  if (rare !== null) return { ...doubt, why: `${rare} is too rare within a trial, and ${key.reason}; ${REMEDY}` }
+  if (rare !== null)
+    return { ...doubt, why: `${rare} is too rare within a trial, and ${key.reason}; ${remedyIn(plan)}` }
   const why = `${key.reason}, so faults that no trial had together may last for a whole trial`
   if (traitsOf(target.metric).unit !== 'unavailability') return { ...doubt, why }
   return { ...before, high: before.high - log(1 - target.level) / trialCount(trials), kind: doubt.kind, why }

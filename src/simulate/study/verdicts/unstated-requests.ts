@@ -16,16 +16,18 @@ import {
   type FaultEffect,
   isProtocol,
   isStated,
+  isWritten,
   leaderStruck,
   memberCountOf,
   natureOf,
+  pathOfRequests,
   policyTraits,
   type Scenario,
-  type Service,
   servingSlots,
   silencesMember,
+  type Workload,
 } from '../../../scenario/index.js'
-import { type Gap, withChange } from '../../../solve/model/index.js'
+import { type Gap, statedBy } from '../../../solve/model/index.js'
 import { type Plan, seesClosedPorts, timingOf } from '../../cluster/index.js'
 import { hasFilledDefaultQueue, servicesRequested } from '../metrics/reached.js'
 import type { StudyTrials } from '../run/study-trials.js'
@@ -62,13 +64,6 @@ export function shareStruck(plan: Plan, s: number, counts: (kind: FaultEffect['k
   return sum(own.map(({ share, members }) => share * Math.min(1, members / count)))
 }
 
-const changingService =
-  (s: number, change: (service: Service) => Partial<Service>) =>
-  (scenario: Scenario): Scenario => ({
-    ...scenario,
-    services: withChange(scenario.services, s, change(scenario.services[s])),
-  })
-
 const drain: Finder = ({ plan: { scenario } }, w) => {
   const s = scenario.workloads[w].service
   const service = scenario.services[s]
@@ -82,11 +77,11 @@ const drain: Finder = ({ plan: { scenario } }, w) => {
       id: `${service.id} drain`,
       share: sum(shares) / memberCountOf(service),
       why: `${restarts[0].id} states no \`drain\`, so each member of ${service.id} is drained before it stops`,
-      remedy: 'write `drain: false` if the balancer is not told, and otherwise `drain: true`',
-      withStartingValue: before => ({
-        ...before,
-        restarts: before.restarts!.map(one => (one.service === s ? { ...one, drain: one.drain ?? false } : one)),
-      }),
+      ...statedBy(
+        scenario,
+        restarts.map(({ id }) => ({ path: ['operations', id, 'restart', 'drain'], value: 'false' })),
+        'or `true` if the balancer is told',
+      ),
     },
   ]
 }
@@ -102,11 +97,11 @@ const deadAfter: Finder = ({ plan, trials }, w) => {
       id: `${id} dead-after`,
       share: shareStruck(plan, s, mayTimeOut),
       why: `${id} states no \`dead-after\`, so a timeout closes its connection, as with HTTP/1`,
-      remedy: 'for gRPC or HTTP/2 write `never` or the time that pings need, and otherwise `timeout`',
-      withStartingValue: before => ({
-        ...before,
-        workloads: withChange(before.workloads, w, { connections: { ...connections, deadAfter: 'never' } }),
-      }),
+      ...statedBy(
+        plan.scenario,
+        [{ path: ['workload', id, 'connections', 'dead-after'], value: 'never' }],
+        'as for gRPC and HTTP/2, or the time that pings need, or `timeout`',
+      ),
     },
   ]
 }
@@ -122,10 +117,15 @@ const connectOnly: Finder = ({ plan }, w) => {
       id: `${service.id} connect-only`,
       share: shareStruck(plan, s, kind => natureOf(kind) === 'pause'),
       why: `the health check of ${service.id} states no \`connect-only\`, so it finds a hung process`,
-      remedy: "write `true` for HAProxy's default check, or `false` with `option httpchk`",
-      withStartingValue: changingService(s, ({ balancer }) => ({
-        balancer: { ...balancer!, check: { ...check, connectOnly: true } },
-      })),
+      ...statedBy(
+        plan.scenario,
+        [
+          // A check that only connects does no work.
+          { path: ['services', service.id, 'balancer', 'health-check', 'work'], value: null },
+          { path: ['services', service.id, 'balancer', 'health-check', 'connect-only'], value: 'true' },
+        ],
+        "as for HAProxy's default check, or `false` with `option httpchk`",
+      ),
     },
   ]
 }
@@ -144,8 +144,11 @@ const instances: Finder = ({ plan: { scenario } }, w) => {
     {
       id: `${id} instances`,
       why: `the balancer of ${id} states no \`instances\`, so its ${count} callers share one`,
-      remedy: `write ${count} if each has its own, as with sidecars, or 1 for one proxy`,
-      withStartingValue: changingService(s, service => ({ balancer: { ...service.balancer!, instances: count } })),
+      ...statedBy(
+        scenario,
+        [{ path: ['services', id, 'balancer', 'instances'], value: `${count}` }],
+        'if each has its own, as with sidecars, or 1 for one proxy',
+      ),
     },
   ]
 }
@@ -162,8 +165,11 @@ const queue: Finder = (study, w) => {
     {
       id: `${id} queue`,
       why: `${id} states no \`queue\`, and its default of ${DEFAULT_QUEUE} requests filled`,
-      remedy: 'write the backlog of your server',
-      withStartingValue: changingService(s, () => ({ queue: STARTING_QUEUE })),
+      ...statedBy(
+        study.plan.scenario,
+        [{ path: ['services', id, 'queue'], value: `${STARTING_QUEUE}` }],
+        'with the backlog of your server',
+      ),
     },
   ]
 }
@@ -172,28 +178,44 @@ const STARTING_WORK = lognormal({ median: 20 * MILLISECOND, p99: 200 * MILLISECO
 /** A queue grows quickly from this utilization on. */
 const BUSY = 0.5
 
-/** Nothing on the way of these requests says how long their work takes. */
+const STARTING_WORK_TEXT = '{ lognormal: { median: 20ms, p99: 200ms } }'
+
+/** Whether the file says nowhere how long the work of a workload or a call takes. */
+function lacksWork(scenario: Scenario, workload: Workload, path: readonly string[]): boolean {
+  const { work, cache, redundancy, replication, members } = scenario.services[workload.service]
+  const isPlain = (work ?? cache ?? replication ?? workload.classes) === undefined && !isProtocol(redundancy)
+  return isPlain && members.length > 0 && mean(workload.serviceTime) === MILLISECOND && !isWritten(scenario, path)
+}
+
+/** Null for the attempts that a service passes on to its members. */
+const pathOfWork = (scenario: Scenario, w: number): readonly string[] | null =>
+  scenario.workloads[w].forwarded ? null : [...pathOfRequests(scenario, scenario.workloads[w]), 'service']
+
+/** Whether a call behind a workload has a time of its own. */
+function statesWorkBehind(scenario: Scenario, id: string): boolean {
+  const reached = servicesRequested(scenario, id)
+  return [...scenario.workloads.entries()].some(([w, call]) => {
+    const path = reached.has(call.caller ?? -1) ? pathOfWork(scenario, w) : null
+    return path !== null && !lacksWork(scenario, call, path)
+  })
+}
+
 const serviceTime: Finder = ({ plan: { scenario } }, w) => {
   const { services, workloads } = scenario
-  const { id, caller, service: s, rate, timeout, deadline = Infinity } = workloads[w]
-  if (caller !== undefined || isStated(scenario, id, 'service')) return []
-  const reached = servicesRequested(scenario, id)
-  const isPlain = ({ work, cache, redundancy, replication }: Service): boolean =>
-    (work ?? cache ?? replication) === undefined && !isProtocol(redundancy)
-  const onPath = workloads.filter(one => one.id === id || reached.has(one.caller ?? -1))
-  if (![...reached].every(one => isPlain(services[one]))) return []
-  if (!onPath.every(one => mean(one.serviceTime) === MILLISECOND && one.classes === undefined)) return []
+  const { id, service: s, rate, timeout, deadline = Infinity, forwards = [w] } = workloads[w]
+  const path = pathOfWork(scenario, w)
+  if (path === null || !forwards.every(one => lacksWork(scenario, workloads[one], path))) return []
+  // A service that only passes requests on to others may well take a millisecond.
+  if (services[s].calls !== undefined && statesWorkBehind(scenario, id)) return []
   // One request at a time is a default too, and a harsh one. It goes with the millisecond.
   const busySlots = (rate * mean(STARTING_WORK)) / SECOND
   const hasSlots = services[s].concurrency > 1 || isStated(scenario, services[s].id, 'concurrency')
+  const slots = { path: ['services', services[s].id, 'concurrency'], value: `${Math.ceil(busySlots / BUSY) + 1}` }
+  const lines = [{ path, value: STARTING_WORK_TEXT }, ...(hasSlots || services[s].of !== undefined ? [] : [slots])]
   const gap = {
     id: `${id} service`,
     why: `${id} states no \`service\`, so the work of a request takes 1ms`,
-    remedy: 'write the service time of your requests',
-    withStartingValue: (before: Scenario): Scenario => ({
-      ...(hasSlots ? before : changingService(s, () => ({ concurrency: Math.ceil(busySlots / BUSY) + 1 }))(before)),
-      workloads: withChange(before.workloads, w, { serviceTime: STARTING_WORK }),
-    }),
+    ...statedBy(scenario, lines, 'with your own figures'),
   }
   const mayQueue = hasSlots && busySlots > BUSY * servingSlots(services[s])
   if (mayQueue) return [gap]

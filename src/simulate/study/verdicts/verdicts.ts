@@ -11,7 +11,7 @@ import {
 } from '../../../results/index.js'
 import { type Expectation, hasUncertainFaults, missingPeriod, type Scenario } from '../../../scenario/index.js'
 import { metricNamed } from '../../../scenario/variants/index.js'
-import { findGaps, openByGaps } from '../../../solve/model/index.js'
+import { findGaps, openByGaps, whyOpenByFormula } from '../../../solve/model/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { exactly } from '../estimates/index.js'
 import { measured } from '../metrics/metric-values.js'
@@ -51,7 +51,8 @@ export function verdictByFormula(
   const context = { unit, trials: 0, why: 'the formula is too near the threshold', moreTrials: null }
   const result = judgedTarget(target, exactly(formula.value, target.level, 'exact'), decision, context)
   const open = decision.verdict === 'pass' ? openByGaps(scenario, target, formula, findGaps(scenario, target)) : null
-  const withdrawal = open !== null && ({ verdict: 'unknown', withdrawn: 'pass', why: open.why } as const)
+  const withdrawal =
+    open !== null && ({ verdict: 'unknown', withdrawn: 'pass', why: whyOpenByFormula(scenario, target, open) } as const)
   return { ...result, formula: formula.value, ...unplannedMark(target), ...withdrawal }
 }
 

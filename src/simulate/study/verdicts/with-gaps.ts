@@ -18,6 +18,7 @@ import { verdictOn } from './verdicts.js'
 export interface JudgedWithGaps extends JudgedExpectation {
   /** Present if a simulation with the starting values of these gaps could pass the target. */
   readonly unstated?: readonly Gap[]
+  readonly isByPlaceholders?: true | undefined
 }
 
 export function verdictWithGaps(study: StudyTrials, target: Expectation): JudgedWithGaps {
@@ -36,7 +37,7 @@ export function verdictWithGaps(study: StudyTrials, target: Expectation): Judged
   return {
     ...judged,
     result: { ...result, verdict: 'unknown', withdrawn: 'pass', why: open.why, moreTrials },
-    ...(open.unstated.length > 0 && { unstated: open.unstated }),
+    ...(open.unstated.length > 0 && { unstated: open.unstated, isByPlaceholders: open.isByPlaceholders }),
   }
 }
 

@@ -1,5 +1,11 @@
-import { isAboutData, isOfWorkload, type MetricFamily } from '../../../results/index.js'
-import { dataSubjectOf, type Measure, type Scenario } from '../../../scenario/index.js'
+import {
+  isAboutData,
+  isOfWorkload,
+  type MetricBounds,
+  type MetricFamily,
+  type ScenarioEdit,
+} from '../../../results/index.js'
+import { dataSubjectOf, linesToWrite, type Measure, type Scenario } from '../../../scenario/index.js'
 
 /**
  * Something that the figures of a service leave out, and that could make the real system worse: a fact that the model
@@ -8,8 +14,6 @@ import { dataSubjectOf, type Measure, type Scenario } from '../../../scenario/in
 export interface Gap {
   /** It is equal for the same gap in two variants of a file. */
   readonly id: string
-  /** The parts that lack a value, where the id leaves them out. */
-  readonly of?: readonly string[]
   /** Null if it may lie in any service. */
   readonly service: number | null
   /** The metrics that it can change. */
@@ -19,13 +23,18 @@ export interface Gap {
   /** What is left out, and what to write. Together they are one sentence. */
   readonly why: string
   readonly remedy?: string
-  /** The largest share of the time or of the requests that it can fail. Without this and `waits` it has no bound. */
+  /** The largest share of the time or of the requests that it can fail. Without this, `waits` and `worst` it has no bound. */
   readonly share?: number
   readonly waits?: Waits
   /** Present if the waits are a step of a recovery, whose length the file could state. */
   readonly step?: true
-  /** Present for a value that is not stated. It gives the scenario with the manual's starting value in its place. */
-  readonly withStartingValue?: (scenario: Scenario) => Scenario
+  /**
+   * Edits that end the gap with the manual's starting value, or with its worst case. A target passes if it holds for the
+   * file with these edits. With several sets, it must hold with each.
+   */
+  readonly tries?: readonly (readonly ScenarioEdit[])[]
+  /** The bounds by formula of the file with those edits, in the unit of the metric. */
+  readonly worst?: MetricBounds
 }
 
 /** Outages that the figures lack, or times that they lack at the end of their outages. */
@@ -36,6 +45,8 @@ export interface Waits {
   readonly longest: number
   /** True if each only makes an outage longer. */
   readonly lengthens: boolean
+  /** Present if the rate is that of all hours, and they may all come in the hours of a service or at the peak of a load. */
+  readonly mayKeepHours?: true
 }
 
 export const OF_REQUESTS: readonly MetricFamily[] = ['requests', 'latency', 'minutes', 'periods']
@@ -54,7 +65,15 @@ export const OF_SERVICES: readonly MetricFamily[] = [
   'balance',
 ]
 
-export const sentenceOf = ({ why, remedy }: Gap): string => (remedy === undefined ? why : `${why}; ${remedy}`)
+export const sentenceOf = ({ why, remedy }: Pick<Gap, 'why' | 'remedy'>): string =>
+  remedy === undefined ? why : `${why}; ${remedy}`
+
+/** The remedy of a value that is not stated, and the same lines as its starting value. */
+export const statedBy = (
+  scenario: Scenario,
+  lines: readonly ScenarioEdit[],
+  rest = 'with your own value',
+): Pick<Gap, 'remedy' | 'tries'> => ({ remedy: `${linesToWrite(scenario, ...lines)}, ${rest}`, tries: [lines] })
 
 /** The service that a metric is about; null for a node, a domain or a detector. */
 export function serviceMeasured(scenario: Scenario, measure: Measure): number | null {
@@ -63,7 +82,3 @@ export function serviceMeasured(scenario: Scenario, measure: Measure): number | 
   const s = workload?.service ?? scenario.services.findIndex(({ id }) => id === measure.subject)
   return s < 0 ? null : s
 }
-
-/** A list with one entry replaced by a changed copy. */
-export const withChange = <T>(all: readonly T[], i: number, change: Partial<T>): T[] =>
-  all.with(i, { ...all[i], ...change })

@@ -1,7 +1,7 @@
 /** Parts that do better than real ones because the file lacks a key. docs/model/nodes.md has the starting values. */
-import { constant, exponential, mean } from '../../../base/distributions/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
-import { DAY, MILLISECOND, MINUTE } from '../../../base/units/index.js'
+import { DAY, MILLISECOND, MINUTE, printDuration } from '../../../base/units/index.js'
 import {
   alwaysNeeded,
   classOfDomains,
@@ -9,20 +9,20 @@ import {
   domainStruck,
   isProtocol,
   isStated,
+  keysWritten,
   leaderStruck,
   lengthOfRepair,
-  namedPolicy,
   needsAll,
   nodesByMember,
   nodesStruck,
-  providerOf,
+  pathOfPods,
   type Scenario,
   serviceStruck,
   shapeOf,
   type Workload,
 } from '../../../scenario/index.js'
 import { rateOfStrikesOn } from '../structure/strikes.js'
-import { type Gap, OF_FAILURES, OF_REQUESTS, OF_TIME, withChange } from './gap.js'
+import { type Gap, OF_FAILURES, OF_REQUESTS, OF_TIME, statedBy } from './gap.js'
 
 export const unstatedParts = (scenario: Scenario): Gap[] => [
   ...movingDisks(scenario),
@@ -60,26 +60,17 @@ export function perfectNodes(scenario: Scenario, s: number): Gap[] {
   ].filter(isPerfect)
   if (perfect.length === 0) return []
   const { mtbf, mttr } = CLOUD_VM
-  const crash = {
-    name: 'crash',
-    lifetime: exponential(mtbf),
-    repair: { detect: constant(0), diagnose: constant(0), repair: exponential(mttr), restore: constant(0) },
-    effect: 'crash',
-    factor: 1,
-    aging: 'while-up',
-  } as const
+  const lines = [...new Set(perfect.map(n => nodes[n].group))].flatMap(group =>
+    Object.entries(CLOUD_VM).map(([key, time]) => ({ path: ['nodes', group, key], value: printDuration(time) })),
+  )
   return [
     {
       id: `${nodes[perfect[0]].group} mtbf`,
       service: s,
       families: OF_FAILURES,
       why: `${services[s].id} cannot do without ${nodes[perfect[0]].group}, which has no \`mtbf\` and so never fails`,
-      remedy: 'give it `mtbf` and `mttr`',
+      ...statedBy(scenario, lines, 'with your own times'),
       waits: { rate: perfect.length / mtbf, mean: mttr, longest: LONGEST_IN_MEANS * mttr, lengthens: false },
-      withStartingValue: before => ({
-        ...before,
-        nodes: before.nodes.map((node, n) => (perfect.includes(n) ? { ...node, failures: [crash] } : node)),
-      }),
     },
   ]
 }
@@ -111,6 +102,8 @@ function perfectionIn(scenario: Scenario): (n: number) => boolean {
   return isPerfect
 }
 
+const BLOCK_STORAGE = 'for the usual block storage, or else'
+
 /** A pod of a StatefulSet leaves a lost node only when that node is deleted. With a zonal volume it waits for its zone. */
 function movingDisks(scenario: Scenario): Gap[] {
   const { kubernetes, services, nodes, domains, faults } = scenario
@@ -120,7 +113,8 @@ function movingDisks(scenario: Scenario): Gap[] {
   const failing = failingDomains(scenario)
   return services.flatMap(({ pods, stateful }, service): Gap[] => {
     if (pods === undefined || stateful === false) return []
-    const { id, kind, hosts, apart, replicas, volume } = kubernetes.sets[pods.set]
+    const set = kubernetes.sets[pods.set]
+    const { id, kind, hosts, apart, replicas, volume } = set
     if (kind !== 'stateful-set' || volume !== undefined || isStated(scenario, id, 'volume')) return []
     const places = hosts.map(n => around(scenario, nodes[n].domain).find(d => domains[d].kind === 'zone') ?? -1)
     const zones = [...new Set(places)].filter(zone => zone >= 0)
@@ -134,12 +128,12 @@ function movingDisks(scenario: Scenario): Gap[] {
         service,
         families: OF_FAILURES,
         why: `${id} states no \`volume\`, so its disks follow its pods out of a lost zone`,
-        remedy: 'write `volume: zonal` for the usual block storage, or else `volume: regional`',
+        ...statedBy(
+          scenario,
+          [{ path: [...pathOfPods(set), 'volume'], value: 'zonal' }],
+          `${BLOCK_STORAGE} \`regional\``,
+        ),
         ...(faults.every(({ effect }) => !zones.includes(domainStruck(effect))) && { share }),
-        withStartingValue: before => {
-          const sets = withChange(before.kubernetes!.sets, pods.set, { volume: { over: 'zone', places } })
-          return { ...before, kubernetes: { ...before.kubernetes!, sets } }
-        },
       },
     ]
   })
@@ -151,52 +145,56 @@ function sharedDisks(scenario: Scenario): Gap[] {
     const set = pods && scenario.kubernetes!.sets[pods.set]
     if (set?.volume?.over !== 'zone' || set.kind === 'stateful-set' || set.attaches || set.antiAffinity) return []
     if (isStated(scenario, set.id, 'access')) return []
-    const withStartingValue = (before: Scenario): Scenario => {
-      const { home } = before.nodes[set.slots[0]].pod!
-      const nodes = before.nodes.map((node, n) =>
-        set.slots.includes(n) ? { ...node, pod: { ...node.pod!, home } } : node,
-      )
-      const sets = withChange(before.kubernetes!.sets, pods!.set, { attaches: true })
-      return { ...before, nodes, kubernetes: { ...before.kubernetes!, sets } }
-    }
     const why = `${set.id} states no \`access\`, so its volume leaves a lost node at once`
-    const remedy = 'write `access: ReadWriteOnce` for the usual block storage, or else `access: ReadWriteMany`'
-    return [{ id: `${set.id} access`, service, families: OF_FAILURES, why, remedy, withStartingValue }]
+    const lines = [{ path: [...pathOfPods(set), 'access'], value: 'ReadWriteOnce' }]
+    const stated = statedBy(scenario, lines, `${BLOCK_STORAGE} \`ReadWriteMany\``)
+    return [{ id: `${set.id} access`, service, families: OF_FAILURES, why, ...stated }]
   })
 }
 
 /** Figures on time count every member, but a proxy sends nothing to a server that its settings turn off. */
-function unusedSpares({ services, nodes, operations = [] }: Scenario): Gap[] {
-  return services.flatMap(({ id, balancer, members, redundancy }, service): Gap[] => {
-    if (balancer === null || isProtocol(redundancy) || redundancy.needs >= members.length) return []
-    const servers: readonly { down?: unknown; disabled?: unknown; weight: number }[] =
-      namedPolicy(balancer).config.servers
-    const off = servers.findIndex(({ down, disabled, weight }) => down === true || disabled === true || weight === 0)
+function unusedSpares(scenario: Scenario): Gap[] {
+  const { services, nodes, operations = [] } = scenario
+  return services.flatMap(({ id, turnedOff = [], members, redundancy }, service): Gap[] => {
+    if (isProtocol(redundancy) || redundancy.needs >= members.length) return []
+    const off = turnedOff.map(m => members[m])
     // An operation may turn it on.
-    if (off < 0 || operations.some(one => one.service === service)) return []
-    const why = `${nodes[members[off]].id} counts as a spare of ${id}, but its balancer never uses it`
-    return [{ id: `${id} spare`, service, families: OF_TIME, why, remedy: 'take it out of `on`, or raise `needs`' }]
+    if (off.length === 0 || operations.some(one => one.service === service)) return []
+    const why = `${nodes[off[0]].id} counts as a spare of ${id}, but its balancer never uses it`
+    const used = members.filter(n => !off.includes(n)).map(n => nodes[n].id)
+    const settings = keysWritten(scenario, ['services', id, 'balancer', 'policy']).map(name => [
+      'services',
+      id,
+      'balancer',
+      'policy',
+      name,
+      'servers',
+    ])
+    const keys = off.flatMap(n => [nodes[n].id, nodes[n].group])
+    const lines = [
+      { path: ['services', id, 'on'], value: `[${used.join(', ')}]` },
+      ...settings.flatMap(path => keys.map(key => ({ path: [...path, key], value: null }))),
+    ]
+    return [
+      {
+        id: `${id} spare`,
+        service,
+        families: OF_TIME,
+        why,
+        ...statedBy(scenario, lines, 'for the members that serve'),
+      },
+    ]
   })
 }
 
-const PROVIDER_OUTAGE = 140 * MINUTE
-
 /** An availability is the same for short and long outages. Their lengths, and the months that they break, are not. */
-function shortProviderOutages({ services }: Scenario): Gap[] {
-  return services.flatMap(({ id, provider }, service): Gap[] => {
+function shortProviderOutages(scenario: Scenario): Gap[] {
+  return scenario.services.flatMap(({ id, provider }, service): Gap[] => {
     if (!provider?.hasDefaultOutages) return []
-    const { unavailability } = provider
-    const when = { kind: 'law', law: exponential((PROVIDER_OUTAGE * (1 - unavailability)) / unavailability) } as const
-    const withStartingValue = (before: Scenario): Scenario => ({
-      ...before,
-      services: withChange(before.services, service, { provider: { unavailability } }),
-      faults: before.faults.map(fault =>
-        providerOf(before, fault) === service ? { ...fault, when, duration: exponential(PROVIDER_OUTAGE) } : fault,
-      ),
-    })
     const why = `${id} states no \`mttr\`, so its outages last only 30m`
-    const remedy = 'write the mean of those on its status page'
-    return [{ id: `${id} mttr`, service, families: ['outages', 'periods'], why, remedy, withStartingValue }]
+    const lines = [{ path: ['services', id, 'mttr'], value: '2h20m' }]
+    const stated = statedBy(scenario, lines, 'with the mean of those on its status page')
+    return [{ id: `${id} mttr`, service, families: ['outages', 'periods'], why, ...stated }]
   })
 }
 
@@ -208,13 +206,13 @@ const MESSAGES_IN_FAILOVER = 10
 function nearRegions(scenario: Scenario): Gap[] {
   const { domains, services, workloads } = scenario
   if (domains.filter(({ kind }) => kind === 'region').length < 2) return []
+  const lines = [{ path: ['network', 'between-regions', 'latency'], value: printDuration(BETWEEN_REGIONS) }]
   const gapOf = (service: number, [x, y]: readonly number[]): Omit<Gap, 'families'> => ({
     // Variants use such links in their own ways, so only those with the same places have the same gap.
     id: `${services[service].id} in ${domainsOf(scenario, service)} between ${x} and ${y}`,
     service,
     why: `the link between ${domains[x].id} and ${domains[y].id} states no latency, so it takes 500µs`,
-    remedy: 'write `network: { between-regions: { latency: 40ms } }` with your time for one way',
-    withStartingValue: withDistantRegions,
+    ...statedBy(scenario, lines, 'with your time for one way'),
   })
   const ofRequests = workloads.flatMap((workload): Gap[] => {
     const pair = unstatedPair(scenario, originsOf(scenario, workload), domainsOf(scenario, workload.service))
@@ -254,24 +252,6 @@ function unstatedPair(scenario: Scenario, from: readonly number[], to: readonly 
     }
   }
   return null
-}
-
-/** Stated pairs come first among the links, and so keep their classes. */
-function withDistantRegions(scenario: Scenario): Scenario {
-  const { network, domains } = scenario
-  const regions = [...domains.keys()].filter(d => domains[d].kind === 'region')
-  const pairs = regions.flatMap(a =>
-    regions.filter(b => a < b && hasDefaultLatency(scenario, a, b)).map(b => [a, b] as const),
-  )
-  const classes = pairs.map(([a, b]) => ({
-    ...network.classes[classOfDomains(scenario, a, b)],
-    latency: constant(BETWEEN_REGIONS),
-  }))
-  const links = pairs.map((between, i) => ({ between, linkClass: network.classes.length + i }))
-  return {
-    ...scenario,
-    network: { ...network, classes: [...network.classes, ...classes], links: [...(network.links ?? []), ...links] },
-  }
 }
 
 /** The innermost domains of the nodes of a service; -1 for a node in none. */

@@ -1,82 +1,85 @@
 /** Steps of a recovery that take no time only because the file does not state one, each with its starting value. */
 import { constant, type Distribution, mean, quantile, uniform } from '../../../base/distributions/index.js'
-import { MINUTE, SECOND } from '../../../base/units/index.js'
-import { type InstantStep, isAbout, isOfWorkload } from '../../../results/index.js'
+import { MINUTE, printDuration, SECOND } from '../../../base/units/index.js'
+import { type InstantStep, isAbout, isOfWorkload, type ScenarioEdit } from '../../../results/index.js'
 import {
   dependenciesOf,
   isPromotedFromOutside,
   isStated,
+  linesForMembers,
+  linesToWrite,
   type Measure,
+  pathOfPods,
   type Scenario,
-  type Service,
-  usualProcess,
 } from '../../../scenario/index.js'
 import { instantStepsOf, type StepRate } from '../structure/instant-steps.js'
 import { askedBy } from '../structure/needed.js'
 import { type CountedRate, USUAL_BOOT } from '../structure/own-waits.js'
-import { type Gap, OF_FAILURES } from './gap.js'
+import { type Gap, OF_FAILURES, statedBy } from './gap.js'
 
 interface StepRule {
   /** docs/model/nodes.md has these starting values. */
   readonly length: Distribution
   readonly lengthens: boolean
   why(names: string, count: number): string
-  readonly remedy: string
-  readonly withLength?: (scenario: Scenario, ids: readonly string[], length: Distribution) => Scenario
+  /** The lines that give one part this length. */
+  lines(scenario: Scenario, part: string): ScenarioEdit[]
+  /** What follows the lines. */
+  readonly rest: string
+  /** Present if the lines make a choice that the file leaves open, so that a run with them would prove nothing. */
+  readonly isChoice?: true
 }
 
 const FAILOVER = uniform(60 * SECOND, 120 * SECOND)
+const YOURS = 'with your own time'
 
 const lacks = (key: string) => (names: string, count: number) =>
   `${names} ${count === 1 ? 'states' : 'state'} no \`${key}\``
+
+const forMembers = (isQuorum: boolean) => (scenario: Scenario, part: string) =>
+  linesForMembers(scenario.services.find(({ id }) => id === part)!, isQuorum)
 
 const RULES: Readonly<Record<InstantStep['step'], StepRule>> = {
   promotion: {
     length: FAILOVER,
     lengthens: true,
     why: lacks('promotion'),
-    remedy: 'write yours',
-    withLength: (scenario, ids, promotion) => ({
-      ...scenario,
-      // The first primary is promoted too, and must serve before the measuring begins.
-      warmup: scenario.warmup + quantile(promotion, 1),
-      services: scenario.services.map(one => (ids.includes(one.id) ? withPromotion(one, promotion) : one)),
-    }),
+    lines: (_, id) => [{ path: ['services', id, 'standby', 'promotion'], value: '60s..120s' }],
+    rest: YOURS,
   },
   takeover: {
     length: FAILOVER,
     lengthens: false,
     why: names => `a failover of ${names} takes no time`,
-    remedy: 'write a `standby`, or `stateful: false` if the members serve side by side',
+    lines: forMembers(false),
+    rest: `${YOURS}, or \`stateful: false\` if the members serve side by side`,
+    isChoice: true,
   },
   // The file does not say whether a quorum has a leader. That of Cassandra has none.
   election: {
     length: constant(10 * SECOND),
     lengthens: false,
     why: names => `any election in ${names} takes no time`,
-    remedy: 'write its `protocol`, or `replication` if it has no leader',
+    lines: forMembers(true),
+    rest: 'or the `protocol` or `replication` that it has',
+    isChoice: true,
   },
   boot: {
     length: constant(USUAL_BOOT),
     lengthens: true,
     why: lacks('boot'),
-    remedy: 'write yours',
-    withLength: (scenario, groups, boot) => ({
-      ...scenario,
-      nodes: scenario.nodes.map(node => (groups.includes(node.group) ? { ...node, boot } : node)),
-    }),
+    lines: (_, group) => [{ path: ['nodes', group, 'boot'], value: printDuration(USUAL_BOOT) }],
+    rest: YOURS,
   },
   start: {
     length: constant(5 * SECOND),
     lengthens: false,
     why: lacks('start'),
-    remedy: 'write yours',
-    withLength: (scenario, groups, start) => ({
-      ...scenario,
-      nodes: scenario.nodes.map(node =>
-        groups.includes(node.group) ? { ...node, process: { ...usualProcess, ...node.process, start } } : node,
-      ),
-    }),
+    lines: ({ kubernetes }, group) => {
+      const set = kubernetes?.sets.find(({ id }) => id === group)
+      return [{ path: [...(set === undefined ? ['nodes', group, 'process'] : pathOfPods(set)), 'start'], value: '5s' }]
+    },
+    rest: YOURS,
   },
 }
 
@@ -85,19 +88,8 @@ const OF_MYSQL: StepRule = {
   length: constant(30 * MINUTE),
   lengthens: true,
   why: (names, count) => `MySQL has no failover of its own, and ${lacks('detector')(names, count)}`,
-  remedy: 'give the preset the `detector` and `promotion` of your tool, or `manual` for a person',
-  withLength: (scenario, ids, time) => ({
-    ...scenario,
-    services: scenario.services.map(one => (ids.includes(one.id) ? { ...one, manual: { fails: 1, time } } : one)),
-    statedSettings: [...(scenario.statedSettings ?? []), ...ids.map(id => `${id} failover`)],
-  }),
-}
-
-function withPromotion(service: Service, promotion: Distribution): Service {
-  const { standby, redundancy } = service
-  if (standby !== undefined) return { ...service, standby: { ...standby, promotion } }
-  if (redundancy.kind !== 'standby') return service
-  return { ...service, redundancy: { ...redundancy, config: { ...redundancy.config, promotion } } }
+  lines: (_, id) => [{ path: ['services', id, 'protocol', 'mysql', 'manual'], value: '30m' }],
+  rest: 'for a person, or the `detector` and `promotion` of your tool',
 }
 
 /** More names are counted. */
@@ -118,17 +110,16 @@ export function unstatedSteps(scenario: Scenario, s: number, measure: Measure, c
   return [...ofMysql, ...others].map((found): Gap => {
     const { step, of, reach } = found
     const rule = ofMysql.includes(found) ? OF_MYSQL : RULES[step]
-    const { length, why, remedy, withLength } = rule
+    const { length, why, rest, isChoice } = rule
+    const lines = of.flatMap(part => rule.lines(scenario, part))
     const more = of.length > MOST_NAMED ? ` and ${of.length - 1} more` : ''
     return {
       id: `${step} ${mean(length)} ${reach}`,
-      of,
       service: s,
       families: [...OF_FAILURES, ...(step === 'promotion' ? ['leader' as const] : [])],
       why: why(more === '' ? of.join(' and ') : of[0] + more, of.length),
-      remedy,
+      ...(isChoice ? { remedy: `${linesToWrite(scenario, ...lines)}, ${rest}` } : statedBy(scenario, lines, rest)),
       ...boundOf(found, rule),
-      ...(withLength && { withStartingValue: (before: Scenario) => withLength(before, of, length) }),
     }
   })
 }

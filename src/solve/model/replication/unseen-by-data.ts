@@ -2,11 +2,13 @@
  * The model of data knows who the primary is and which members copy from it. It does not see how a protocol confirms a
  * read, and without a block `replication` it only guesses what a write waits for. Targets that depend on either stay open.
  */
+
 import { isAbout, isAboutData } from '../../../results/index.js'
 import {
   dataSubjectOf,
   followsReplication,
   keepsLog,
+  linesToWrite,
   type Measure,
   natureOf,
   nodesInside,
@@ -17,6 +19,7 @@ import {
   whyFailoversKeepWrites,
 } from '../../../scenario/index.js'
 import { whyWritersAreCutOff } from './cut-off-writers.js'
+import { lineForLag } from './unstated-lag.js'
 
 /** Why the protocol may give another figure than the model of data, and on which side. */
 export interface UnseenByData {
@@ -29,7 +32,7 @@ export function unseenByData(scenario: Scenario, measure: Pick<Measure, 'metric'
   const service = scenario.services[s ?? -1]
   if (service?.replication === undefined || isAbout(measure.metric, 'conflicts')) return []
   const ofReads = isAbout(measure.metric, 'stale-reads') ? whyReadsAreUnseen(scenario, s!) : null
-  const ofWrites = followsReplication(service) ? null : whyWritesAreUnseen(service)
+  const ofWrites = followsReplication(service) ? null : whyWritesAreUnseen(scenario, service)
   const found: UnseenByData[] = ofReads === null ? [] : [{ why: ofReads, product: 'worse' }]
   if (ofWrites !== null) found.push({ why: ofWrites, product: 'worse' }, { why: ofWrites, product: 'better' })
   const ofCuts = isAbout(measure.metric, 'lost-data') ? whyWritersAreCutOff(scenario, s!) : null
@@ -46,7 +49,8 @@ function whyReadsAreUnseen(scenario: Scenario, s: number): string | null {
     return `a replaced leader of ${id} may still answer reads under its lease, and only \`nines check\` looks for that`
   const isLocal = (redundancy.kind === 'zab' || redundancy.kind === 'zookeeper') && reads !== 'sync'
   if (!isLocal || followsReplication(service)) return null
-  return `any member of ${id} answers reads from its own copy; write \`replication: { acks: majority, read-from: any }\` with your \`lag\``
+  const line = { path: ['services', id, 'replication'], value: '{ acks: majority, read-from: any, lag: 100ms }' }
+  return `any member of ${id} answers reads from its own copy; ${linesToWrite(scenario, line)}, with your own lag`
 }
 
 /** Whether nothing can make a leader outlive its lease: its members only ever stop, and their clocks and timers are exact. */
@@ -70,11 +74,12 @@ function keepsLeases(scenario: Scenario, s: number): boolean {
   )
 }
 
-function whyWritesAreUnseen(service: Service): string | null {
+function whyWritesAreUnseen(scenario: Scenario, service: Service): string | null {
   const { id, redundancy } = service
   const { acks } = replicationOf(service)
   if (redundancy.kind === 'patroni')
-    return `Patroni promotes no replica that is far behind; give ${id} a block \`replication\` with your \`lag\` to simulate that`
+    return `Patroni promotes no replica that is far behind; ${lineForLag(scenario, id)}`
   if (acks === 1 || whyFailoversKeepWrites(service) !== null) return null
-  return `the quorums of ${id} are not plain majorities; write what a write waits for as \`replication: { acks: … }\``
+  const line = { path: ['services', id, 'replication', 'acks'], value: `${acks}` }
+  return `the quorums of ${id} are not plain majorities; ${linesToWrite(scenario, line)}, with the copies that a write waits for`
 }

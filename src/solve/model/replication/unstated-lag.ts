@@ -7,6 +7,7 @@ import {
   dataSubjectOf,
   hasPrimary,
   leaderStruck,
+  linesToWrite,
   type Measure,
   natureOf,
   nodesByMember,
@@ -24,8 +25,11 @@ export function whyLagIsNeeded(scenario: Scenario, measure: Pick<Measure, 'metri
   if (s === undefined) return null
   const { id, replication } = scenario.services[s]
   if (!replication?.lacksLag || !isAbout(measure.metric, ...familiesRaisedByLag(scenario, s))) return null
-  return `${id} does not wait for every replica, and states no \`lag\`; write yours in its \`replication\`, or \`lag: 0s\` for none`
+  return `${id} does not wait for every replica, and states no \`lag\`; ${lineForLag(scenario, id)}, or \`0s\` for none`
 }
+
+export const lineForLag = (scenario: Scenario, id: string): string =>
+  `${linesToWrite(scenario, { path: ['services', id, 'replication', 'lag'], value: '100ms' })}, with your own time`
 
 function familiesRaisedByLag(scenario: Scenario, s: number): MetricFamily[] {
   const service = scenario.services[s]

@@ -228,5 +228,7 @@ function takeoverOf(scenario: Scenario, service: Service): InstantStep['step'] |
   const { redundancy, standby, replication } = service
   const isStandby = standby !== undefined || redundancy.kind === 'standby'
   const isZero = isStandby && replication?.preset !== 'kafka' && ownersOf(service).promote?.value === 0
-  return isZero && !isStated(scenario, service.id, 'promotion') ? 'promotion' : null
+  // With the `manual` of MySQL, the time of the person is the whole failover.
+  const hasTime = isStated(scenario, service.id, 'promotion') || isStated(scenario, service.id, 'failover')
+  return isZero && !hasTime ? 'promotion' : null
 }

@@ -62,6 +62,7 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   // These concern only requests.
   balancer: null,
   checkTime: null,
+  turnedOff: null,
   concurrency: null,
   slots: null,
   queue: null,

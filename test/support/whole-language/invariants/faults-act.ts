@@ -23,7 +23,7 @@ const KEPT = ['version', 'name', 'crews', 'network', 'kubernetes']
 const without = (keys: string[], value) =>
   JSON.parse(JSON.stringify(value, (key, inner) => (keys.includes(key) ? undefined : inner)))
 
-function calmFileOf(file) {
+export function calmFileOf(file) {
   const calm = { horizon: '10m', services: without(['hours', 'backup'], file.services) }
   for (const [key, value] of Object.entries(file)) {
     if (KEPT.includes(key)) calm[key] = value

@@ -1,0 +1,73 @@
+/** How much of the time a fault can take. That bounds its harm where nothing models what it does. */
+import { type Distribution, mean, quantile, variance } from '../../base/distributions/index.js'
+import { sum } from '../../base/numerics/index.js'
+import type { FailureMode, Fault, Scenario } from '../scenario.js'
+import { rateOf } from './calendar.js'
+import { lengthOfRepair, nodesStruck } from './fault-kinds.js'
+import { nodesInside } from './nodes-inside.js'
+
+export interface FaultTime {
+  /** Occurrences in a microsecond. */
+  readonly rate: number
+  /** Infinite if it is not known, as with a wait for a crew or a page. */
+  readonly mean: number
+  readonly longest: number
+  /** Present unless it is known to strike at all hours alike. */
+  readonly mayKeepHours?: true
+}
+
+/**
+ * Gaps with the mean μ and the variance σ² end at most t / μ + σ² / μ² times within t (Lorden's inequality). Exponential
+ * ones end exactly t / μ times. Each gap counts without the fault before it, which can only raise the rate.
+ */
+export function recurringTime({ horizon }: Scenario, gap: Distribution, length: Distribution | null): FaultTime {
+  const isRandom = gap.kind === 'exponential'
+  const early = isRandom ? 0 : variance(gap) / (mean(gap) * mean(gap) * horizon)
+  return { rate: 1 / mean(gap) + early, ...lengthsOf(length), ...(!isRandom && { mayKeepHours: true }) }
+}
+
+const lengthsOf = (length: Distribution | null): Pick<FaultTime, 'mean' | 'longest'> =>
+  length === null ? { mean: Infinity, longest: Infinity } : { mean: mean(length), longest: quantile(length, 1) }
+
+export const timeOfFailure = (scenario: Scenario, { lifetime, repair, crew, spares, page }: FailureMode): FaultTime =>
+  recurringTime(scenario, lifetime, (crew ?? spares ?? page) === undefined ? lengthOfRepair(repair) : null)
+
+export function timeOfFault(scenario: Scenario, fault: Fault): FaultTime {
+  const { when, duration, repair, crew, page, effect, hits, probability = 1 } = fault
+  const length = (crew ?? page) !== undefined ? null : repair === undefined ? duration : lengthOfRepair(repair)
+  const ofTimes = (times: readonly number[], longRun: number): FaultTime => {
+    const inTrial = times.filter(time => time < scenario.horizon).length / scenario.horizon
+    return { rate: Math.max(inTrial, longRun), ...lengthsOf(length), mayKeepHours: true }
+  }
+  const time =
+    when.kind === 'at'
+      ? ofTimes(when.times, when.recurs === undefined ? 0 : rateOf(when.recurs))
+      : { ...recurringTime(scenario, when.law, length), ...(when.hours && { mayKeepHours: true as const }) }
+  // Each victim of a shock has a length of its own, and the longest is at most their sum.
+  const victims =
+    hits === undefined
+      ? 1
+      : hits.kind === 'count'
+        ? hits.count
+        : hits.probability * nodesStruck(scenario, effect, nodesInside(scenario)).length
+  const stepped = effect.kind === 'clock-step' ? Math.abs(effect.by) : 0
+  return prolonged({ ...time, rate: time.rate * probability * victims }, stepped)
+}
+
+export const prolonged = (time: FaultTime, by: number): FaultTime => ({
+  ...time,
+  mean: time.mean + by,
+  longest: time.longest + by,
+})
+
+/** Overlaps count twice. */
+export function timeOfAll(times: readonly FaultTime[]): FaultTime {
+  const all = times.filter(({ rate }) => rate > 0)
+  const rate = sum(all.map(one => one.rate))
+  return {
+    rate,
+    mean: sum(all.map(one => one.rate * one.mean)) / rate || 0,
+    longest: all.reduce((most, one) => Math.max(most, one.longest), 0),
+    ...(all.some(one => one.mayKeepHours) && { mayKeepHours: true }),
+  }
+}
