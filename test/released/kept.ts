@@ -10,9 +10,10 @@ import { fieldsMissing } from './support/fields.js'
 /**
  * What the released versions stored, and the scenarios and commands (`calls.txt`) that wrote it. These files never change.
  * Those beside this one are of version 0.1.0 (commit 65ce72d). The folders `0.7.0`, `0.14.0`, `0.19.2`, `0.23.0`, `1.0.0`, `1.1.1`,
- * `1.2.3`, `1.3.0` and `1.4.0` are of commits 95c08436, 37a5f6f5, dcade795, deaab868, 497f5aec, 6222d12c, 9113073c, 8e8cae5b and 61aaa760.
+ * `1.2.3`, `1.3.0`, `1.4.0` and `2.0.0` are of commits 95c08436, 37a5f6f5, dcade795, deaab868, 497f5aec, 6222d12c, 9113073c, 8e8cae5b,
+ * 61aaa760 and ef77ff8e.
  * A line of their `digests.txt` has a scenario, its digest, and the number and a hash of its causes. From `1.0.0` on, it has only
- * the lines that earlier ones lack. `documented.txt` has the exports and flags that the user docs of version 1.4.0 show.
+ * the lines that earlier ones lack. `documented.txt` has the exports and flags that the user docs of version 2.0.0 show.
  */
 const folder = fileURLToPath(new URL('.', import.meta.url))
 export const kept = (path: string): string => readFileSync(join(folder, path), 'utf8')

@@ -7,7 +7,7 @@ import { kept, keptScenarios, linesOf, nines } from './kept.js'
 import { fieldsMissing } from './support/fields.js'
 import { keysMissing } from './support/scenario-keys.js'
 
-it('has every export and flag that the user docs of version 1.4.0 show', async () => {
+it('has every export and flag that the user docs of version 2.0.0 show', async () => {
   const exported = packageExports().flatMap(({ name, source }) => exportsIn(source).map(one => `import ${name} ${one}`))
   const now = new Set([...exported, ...(await flags())])
   expect(linesOf('documented.txt').filter(line => !now.has(line))).toEqual([])
@@ -24,6 +24,7 @@ describe.each([
   ['1.2.3', '1.2.3/'],
   ['1.3.0', '1.3.0/'],
   ['1.4.0', '1.4.0/'],
+  ['2.0.0', '2.0.0/'],
 ])('the scenarios of version %s', (_, at) => {
   it('keys and words of the scenario language are understood', () => {
     const now = JSON.parse(readFileSync(new URL('../../scenario.schema.json', import.meta.url), 'utf8'))

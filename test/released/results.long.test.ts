@@ -8,7 +8,7 @@ import { folder } from '../support/comparing.js'
 import { filesOf, kept, linesOf } from './kept.js'
 import { fieldsMissing, later } from './support/fields.js'
 
-const RELEASES = ['0.7.0', '0.14.0', '0.19.2', '0.23.0', '1.0.0', '1.1.1', '1.2.3', '1.3.0', '1.4.0']
+const RELEASES = ['0.7.0', '0.14.0', '0.19.2', '0.23.0', '1.0.0', '1.1.1', '1.2.3', '1.3.0', '1.4.0', '2.0.0']
 
 describe.each(RELEASES)('version %s', release => {
   const all = filesOf(release)

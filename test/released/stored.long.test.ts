@@ -27,7 +27,7 @@ describe('files of version 0.23.0', () => {
   })
 })
 
-describe.each(['1.0.0', '1.1.1', '1.2.3', '1.3.0', '1.4.0'])('files of version %s', version => {
+describe.each(['1.0.0', '1.1.1', '1.2.3', '1.3.0', '1.4.0', '2.0.0'])('files of version %s', version => {
   const files = filesOf(version)
   const simulatedBy = [{ version, trials: 2 }]
 
@@ -52,6 +52,7 @@ describe.each([
   ['1.3.0', 'calls'],
   ['1.3.0', 'pool'],
   ['1.4.0', 'calls'],
+  ['2.0.0', 'calls'],
 ])('the sampled requests of version %s in %s', (version, name) => {
   const files = filesOf(version)
   const run = JSON.parse(files[`results/run-${name}.json`])
@@ -90,5 +91,31 @@ describe('files of version 1.4.0', () => {
   it.each(['calls', 'tables'])('the baseline of %s is compared with', async name => {
     const { variants } = await folder(files).json(`compare ${name}.yaml --baseline stored/baseline-${name}.json`)
     expect(variants).toMatchObject([{ trials: 2, difference: { to: 'baseline' } }])
+  })
+})
+
+describe('files of version 2.0.0', () => {
+  const files = filesOf('2.0.0')
+  const run = JSON.parse(files['results/run-paged.json'])
+  const only = (file: string) => folder({ [file]: files[file] })
+
+  it.each([
+    ['merge stored/paged.json', only('stored/paged.json')],
+    ['run paged.yaml --resume stored/paged.resume', folder(files)],
+  ])('keep their trials with the values of a Helm chart in `%s`', async (command, { json }) => {
+    const result = await json(command)
+    expect(result).toMatchObject({ simulatedBy: [{ version: '2.0.0', trials: 2 }], fingerprint: run.fingerprint })
+    expect(result.expectations[0].observed.value).toBe(run.expectations[0].observed.value)
+  })
+
+  it('a page with those values is drawn again with its whole result', async () => {
+    expect(files['stored/paged.html']).toContain('private-fake-password')
+    const { out, err } = await only('stored/paged.html').nines('report stored/paged.html --light')
+    expect(JSON.parse(/(?<=data-name="result">)[^<]*/.exec(out)?.[0] ?? 'null'), err).toMatchObject(run)
+  })
+
+  it.each(['calls', 'paged'])('the baseline of %s is compared with', async name => {
+    const { variants } = await folder(files).json(`compare ${name}.yaml --baseline stored/baseline-${name}.json`)
+    expect(variants).toMatchObject([{ difference: { to: 'baseline' } }])
   })
 })
