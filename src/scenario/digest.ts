@@ -39,13 +39,13 @@ export function scenarioDigest(scenario: Scenario): string {
   return Array.from(digest, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 
-/** JSON with sorted keys. Numbers that JSON does not support are written by name. `writtenKeys` are left out wherever arrivals stand. */
+/** JSON with sorted keys. Numbers that JSON does not support are written by name. `writtenKeys` and `writtenLabels` are left out, because stored files lack them. */
 function canonical(value: unknown): string {
   if (typeof value === 'number') return Object.is(value, -0) ? '0' : String(value)
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`
   const entries = Object.entries(value)
-    .filter(([key, v]) => v !== undefined && key !== 'writtenKeys')
+    .filter(([key, v]) => v !== undefined && key !== 'writtenKeys' && key !== 'writtenLabels')
     .sort(([a], [b]) => byText(a, b))
   return `{${entries.map(([key, v]) => `${JSON.stringify(key)}:${canonical(v)}`).join(',')}}`
 }

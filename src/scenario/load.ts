@@ -12,7 +12,7 @@ import { resolve } from './resolve/resolve.js'
 import type { Scenario } from './scenario.js'
 import { withReads } from './services/reads.js'
 import { statedSettingsIn } from './services/stated-settings.js'
-import type { AskedColumns, ReadFile, Reading } from './shape/reading.js'
+import type { FileUse, ReadFile, Reading } from './shape/reading.js'
 import { isInUse, type MarkedLine, placeholdersLeftIn } from './text/draft-marks.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
@@ -62,8 +62,8 @@ export interface Original {
   readonly readFile: ReadFile
   /** Texts of the CSV and rule files that were read so far, by their paths in the scenario. Only `storedTables` is for storing. */
   readonly tables: ReadonlyMap<string, string>
-  /** For each of those CSV files, the different sets of columns that were read, by their JSON. */
-  readonly columns: ReadonlyMap<string, ReadonlyMap<string, AskedColumns>>
+  /** For each of those files, its different uses, by their JSON. */
+  readonly uses: ReadonlyMap<string, ReadonlyMap<string, FileUse>>
 }
 
 /**
@@ -209,20 +209,20 @@ const isApartFrom =
     )
 
 /** Variants of a file name the same CSV files, which are read once. */
-function cachedReader(read: ReadFile): Pick<Original, 'readFile' | 'tables' | 'columns'> {
+function cachedReader(read: ReadFile): Pick<Original, 'readFile' | 'tables' | 'uses'> {
   const known = new Map<string, ReturnType<ReadFile>>()
   const tables = new Map<string, string>()
-  const columns = new Map<string, Map<string, AskedColumns>>()
-  const readFile: ReadFile = (path, from, asked) => {
+  const uses = new Map<string, Map<string, FileUse>>()
+  const readFile: ReadFile = (path, from, use) => {
     const key = JSON.stringify([path, from])
     const found = known.get(key) ?? read(path, from)
     known.set(key, found)
     if ('reason' in found) return found
     tables.set(path, found.text)
-    if (asked !== undefined) columns.set(path, (columns.get(path) ?? new Map()).set(JSON.stringify(asked), asked))
+    if (use !== undefined) uses.set(path, (uses.get(path) ?? new Map()).set(JSON.stringify(use), use))
     return found
   }
-  return { readFile, tables, columns }
+  return { readFile, tables, uses }
 }
 
 /** The stored text of a chosen variant has no `variants`, so its name is added again after reading it. */

@@ -19,6 +19,7 @@ import {
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withWrittenLabels,
   withWrittenKeys,
   withoutDependenciesOfCalls,
   withMajoritiesOfRequests,
@@ -37,6 +38,15 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
   const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
   return forms.map(form => digests.get(form)!)
+}
+
+/** Until version 2.0.0 the labels of alerts kept their values. */
+function withWrittenLabels(scenario: Scenario): Scenario {
+  const pagers = scenario.pagers?.map(pager => {
+    const rules = pager.config.rules.map(rule => ({ ...rule, labels: rule.writtenLabels ?? rule.labels }))
+    return { ...pager, config: { ...pager.config, rules } }
+  })
+  return pagers === undefined ? scenario : { ...scenario, pagers }
 }
 
 /** Until version 1.4.0 a needed call was no dependency. Only the services of reads come after those of fallbacks, and nothing names them. */

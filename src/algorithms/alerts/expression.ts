@@ -65,6 +65,8 @@ export interface PromRule {
   readonly queryOffset: number
   /** Templates in the values are not expanded. */
   readonly labels: Labels
+  /** The labels of an alert with the values that `labels` hides. They serve the series `ALERTS` and old digests. */
+  readonly writtenLabels?: Labels
   readonly for: number
   readonly keepFiringFor: number
   /** Valid PromQL that cannot be evaluated here has the reason instead, such as `it uses histogram_quantile`. */

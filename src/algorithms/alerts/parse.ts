@@ -6,7 +6,7 @@ import { SIGNATURES, type Signature, type ValueType } from './functions.js'
 import { type LabelMatcher, matcherOf, NAME } from './labels.js'
 import { ARITHMETIC, COMPARISONS, SET_OPERATORS } from './operators.js'
 import { compileRegex, RegexError } from './regex.js'
-import { childOf, InvalidPromql, type Syntax, stringOf, syntaxOf } from './syntax.js'
+import { childOf, InvalidPromql, type Syntax, stringOf, syntaxOf, withoutComments } from './syntax.js'
 import { Unsupported } from './vector.js'
 
 export type ParsedPromql =
@@ -247,5 +247,5 @@ function readSelector(node: Syntax): Selector {
     }
   }
   if (matcherOf(matchers)({})) throw new InvalidPromql('a selector needs a name, or a label that cannot be empty', node)
-  return { kind: 'selector', text: node.text.replace(/\s*\n\s*/g, ' '), matchers, offset: 0 }
+  return { kind: 'selector', text: withoutComments(node.text).replace(/\s*\n\s*/g, ' '), matchers, offset: 0 }
 }

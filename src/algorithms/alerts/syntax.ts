@@ -25,6 +25,10 @@ const DEEPEST = 150
 
 const require = createRequire(import.meta.url)
 
+/** A `#` within a string begins no comment. */
+export const withoutComments = (source: string): string =>
+  source.replace(/("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`)|#[^\n]*/g, '$1')
+
 /** Parses with the grammar of Prometheus, which is loaded with the first expression. */
 export function syntaxOf(source: string): Syntax {
   if (source.trim() === '') throw new InvalidPromql('the expression is empty', { from: 0, to: 0 })

@@ -6,7 +6,7 @@ import type { Files } from './environment.js'
 import { type InputFile, nameOf } from './input.js'
 
 /**
- * A scenario as it is written, also with errors, and the files that it names. With errors, its CSV files are whole,
+ * A scenario as it is written, also with errors, and the files that it names. With errors, its CSV and rule files are whole,
  * because the editor must explain what is wrong in them.
  *
  * @param earlier files that an earlier version named. They are read again, because an error can hide their names.

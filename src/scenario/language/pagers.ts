@@ -27,15 +27,20 @@ function inlineRules(tree: Tree, reading: Reading): RuleFile | null {
   return readRuleDocuments([tree.kind === 'map' ? tree : treeWith('groups', groups)], tree.place, reading.problems)
 }
 
-const rules: Shape<readonly PromRule[]> = {
+/** The rules of one file. Those in the scenario itself have no path. */
+export interface RulesOfFile {
+  readonly path: ScalarTree | null
+  readonly rules: readonly PromRule[]
+}
+
+const rules: Shape<readonly RulesOfFile[]> = {
   expected: 'the path of a rule file, a list of paths, or the rules themselves',
   read(tree, reading) {
     const items = tree.kind === 'list' && tree.items.length > 0 ? tree.items : [tree]
     if (items.some(isNull)) return rejectType(rules, tree, reading)
-    const files = items.every(item => item.kind === 'scalar')
-      ? items.map(path => fetchRules(path, reading))
-      : [inlineRules(tree, reading)]
-    return files.flatMap(file => file?.rules ?? [])
+    return items.every(item => item.kind === 'scalar')
+      ? items.map(path => ({ path, rules: fetchRules(path, reading)?.rules ?? [] }))
+      : [{ path: null, rules: inlineRules(tree, reading)?.rules ?? [] }]
   },
   fallback: () => [],
   complete: tree => tree,

@@ -1,4 +1,4 @@
-import { type Labels, type PromRule, parsePromDuration, parsePromql } from '../../algorithms/alerts/index.js'
+import { type Labels, type PromRule, parsePromDuration, parsePromql, withoutComments } from '../../algorithms/alerts/index.js'
 import { makeSource, type Problem, type SourceText, say, suggest, words } from '../../base/diagnostics/index.js'
 import { failedSince, report } from '../shape/reading.js'
 import { parseTrees } from '../text/parse.js'
@@ -6,10 +6,18 @@ import { entryOf, type Place, type ScalarTree, type Tree } from '../text/tree.js
 import { listAt, type Reporting, refuse, scalarAt, valueAt } from './fields.js'
 import { findRuleGenerator } from './rule-generators.js'
 
-/** The rules of a file, and for each the place of its name. */
+/** What a parsed rule no longer shows. */
+export interface WrittenRule {
+  /** Without its comments. */
+  readonly expr: string
+  /** Whether its group has a `limit`. */
+  readonly hasLimit: boolean
+}
+
+/** The rules of a file, in two forms. */
 export interface RuleFile {
   readonly rules: readonly PromRule[]
-  readonly places: readonly Place[]
+  readonly written: readonly WrittenRule[]
 }
 
 const RULE_KEYS = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations']
@@ -41,7 +49,7 @@ export function readRuleDocuments(documents: readonly Tree[], start: Place, prob
     refuse(reporting, start, words('the file has no rules of Prometheus'), generate ?? help)
   }
   if (failedSince(reporting, before)) return null
-  return { rules: found.map(([rule]) => rule), places: found.map(([, place]) => place) }
+  return { rules: found.map(([rule]) => rule), written: found.map(([, written]) => written) }
 }
 
 function groupsOf(document: Tree, reporting: Reporting): readonly Tree[] {
@@ -104,14 +112,14 @@ function checkKeys(tree: Tree, known: readonly string[], reporting: Reporting): 
   }
 }
 
-function readGroup(group: Tree, reporting: Reporting): [PromRule, Place][] {
+function readGroup(group: Tree, reporting: Reporting): [PromRule, WrittenRule][] {
   if (group.kind !== 'map') refuse(reporting, group.place, words('a group must be a map with `name` and `rules`'))
   checkKeys(group, GROUP_KEYS, reporting)
   const interval = durationAt(group, 'interval', reporting) || null
   const queryOffset = durationAt(group, 'query_offset', reporting)
   const hasLimit = Number(scalarAt(group, 'limit', reporting)?.text) > 0
   const shared = labelsAt(group, reporting)
-  return listAt(group, 'rules', reporting).flatMap((tree): [PromRule, Place][] => {
+  return listAt(group, 'rules', reporting).flatMap((tree): [PromRule, WrittenRule][] => {
     const before = reporting.problems.length
     checkKeys(tree, RULE_KEYS, reporting)
     const [alert, record, expr] = ['alert', 'record', 'expr'].map(key => scalarAt(tree, key, reporting))
@@ -138,7 +146,7 @@ function readGroup(group: Tree, reporting: Reporting): [PromRule, Place][] {
       keepFiringFor: durationAt(tree, 'keep_firing_for', reporting),
       expression: hasLimit ? { kind: 'unsupported', reason: 'it is in a group with a limit' } : expression,
     }
-    return [[rule, name.place]]
+    return [[rule, { expr: withoutComments(expr.text), hasLimit }]]
   })
 }
 

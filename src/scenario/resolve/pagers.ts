@@ -9,6 +9,7 @@ import type { Pager, SeriesRole } from '../monitoring/pagers.js'
 import { scrapeTargetsOf } from '../monitoring/paging.js'
 import { inferCounters, inferUp, selectorText, targetLabels } from '../prometheus/infer-series.js'
 import { type Counters, counterSeries, labelsFor, type Matchers } from '../prometheus/series-labels.js'
+import { isSeverity, withHiddenLabels } from '../prometheus/stored-rules.js'
 import type { Scenario } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
@@ -28,14 +29,12 @@ export function resolvePager({ name, value }: Named<PagerEntry>, scenario: Scena
   const service = ids.indexOf(value.service.value)
   if (service < 0) reportUnknownName(reading, 'service', value.service, ids)
   const body = value.prometheus.value
-  const paging = pagingAlerts(body, reading)
+  const all = body.rules.value.flatMap(file => file.rules)
+  const paging = pagingAlerts(all, body, reading)
   if (service < 0 || paging === null) return null
-  const all = body.rules.value
-  const neededBy = (alerts: readonly PromRule[]): PromRule[] => {
-    const needed = new Set(alerts.flatMap(alert => rulesBehind(all, alert)))
-    return all.filter(rule => needed.has(rule))
-  }
-  const rules = neededBy(paging)
+  const needed = neededBy(paging, all)
+  noteUse(body, new Set(needed), reading)
+  const rules = needed.map(withHiddenLabels)
   const scraped = seriesOf(body, rules, scenario, service)
   if (scraped === null) {
     const message = say`no series of ${name} fit its selectors: they contradict themselves, or match the same requests`
@@ -61,10 +60,11 @@ export function resolvePager({ name, value }: Named<PagerEntry>, scenario: Scena
   if (usable.used.length === 0) return null
   const read = new Set(usable.used.flatMap(({ reads }) => reads))
   const series = scraped.series.filter((_, i) => read.has(i))
+  const usedAlerts = usable.used.map(({ rule }) => rule)
   return {
     id: name,
     service,
-    config: { ...whole, rules: neededBy(usable.used.map(({ rule }) => rule)), series },
+    config: { ...whole, rules: neededBy(usedAlerts, rules), series },
     offsets: {
       ...(body.scrape_offset !== null && { scrape: body.scrape_offset }),
       ...(body.evaluation_offset !== null && { evaluation: body.evaluation_offset }),
@@ -85,26 +85,41 @@ export function resolvePager({ name, value }: Named<PagerEntry>, scenario: Scena
   }
 }
 
+/** The alerts and the recording rules behind them, in the order of `all`. */
+function neededBy(alerts: readonly PromRule[], all: readonly PromRule[]): PromRule[] {
+  const needed = new Set(alerts.flatMap(alert => rulesBehind(all, alert)))
+  return all.filter(rule => needed.has(rule))
+}
+
+/** Which rules of a file are needed is known only when all files have been read. */
+function noteUse({ rules: files, page }: PrometheusEntry, needed: ReadonlySet<PromRule>, reading: Reading): void {
+  const labels = page !== null && 'labels' in page.value ? page.value.labels : []
+  const chosenBy = labels.map(({ name, value }) => ({ name, value }))
+  for (const file of files.value) {
+    const rules = file.rules.flatMap((rule, r) => (needed.has(rule) ? [r] : []))
+    if (file.path !== null) reading.readFile(file.path.text, file.path.place.source.file, { rules, chosenBy })
+  }
+}
+
 const MOST_NAMED = 8
 const PAGE = /^(page|critical)/i
 const TICKET = /^(ticket|warn|info|notice|minor|low|none|debug)/i
 
-/** Sloth has the severity of the user beside its own, so any label of that kind counts. */
 function pagesByDefault({ labels }: PromRule): boolean {
-  const severities = Object.entries(labels).flatMap(([name, value]) => (name.endsWith('severity') ? [value] : []))
+  const severities = Object.entries(labels).flatMap(([name, value]) => (isSeverity(name) ? [value] : []))
   return severities.some(one => PAGE.test(one)) || !severities.some(one => TICKET.test(one))
 }
 
-function pagingAlerts({ rules, page }: PrometheusEntry, reading: Reading): PromRule[] | null {
+function pagingAlerts(all: readonly PromRule[], { rules, page }: PrometheusEntry, reading: Reading): PromRule[] | null {
   const refuse = (message: Phrase, help: Phrase): null => {
     report(reading, 'S276', (page ?? rules).place, message, { help: [help] })
     return null
   }
-  if (rules.value.length > MOST_RULES)
+  if (all.length > MOST_RULES)
     return refuse(say`there are more than ${MOST_RULES} rules`, words('name only the files for this service'))
-  if (rules.value.some(({ interval }) => interval !== null && interval < SECOND))
+  if (all.some(({ interval }) => interval !== null && interval < SECOND))
     return refuse(say`a group of rules has an ${'interval'} below a second`, words('write `1s` or more'))
-  const alerts = rules.value.filter(({ kind }) => kind === 'alert')
+  const alerts = all.filter(({ kind }) => kind === 'alert')
   if (alerts.length === 0) {
     return refuse(
       words('there are only recording rules'),
@@ -118,8 +133,8 @@ function pagingAlerts({ rules, page }: PrometheusEntry, reading: Reading): PromR
     for (const ref of unknown) reportUnknownName(reading, 'alert', ref, names)
     // A page and a ticket may share a name.
     const named = (name: string): PromRule[] => {
-      const all = alerts.filter(alert => alert.name === name)
-      return all.some(pagesByDefault) ? all.filter(pagesByDefault) : all
+      const same = alerts.filter(alert => alert.name === name)
+      return same.some(pagesByDefault) ? same.filter(pagesByDefault) : same
     }
     return unknown.length > 0 ? null : chosen.names.flatMap(({ value }) => named(value))
   }

@@ -35,7 +35,7 @@ export function fetchTable(csv: string, columns: AskedColumns, tree: Tree, readi
   // The missing key was reported already.
   if (entry === undefined && csv === '') return null
   const place = entry?.value.place ?? tree.place
-  const file = reading.readFile(csv, tree.place.source.file, columns)
+  const file = reading.readFile(csv, tree.place.source.file, { columns })
   if ('reason' in file) {
     report(reading, 'S121', place, say`cannot read ${csv}: ${words(file.reason)}${inWhere(reading)}`)
     return null

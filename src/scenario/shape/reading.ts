@@ -5,11 +5,22 @@ import { type Place, spanOf } from '../text/tree.js'
 /** The names of the columns that a map reads from its CSV file, by its keys; null for a key that is left out. */
 export type AskedColumns = Readonly<Record<string, string | null>>
 
-/** Reads a file named in a scenario, relative to the file that names it. Only a CSV file has `columns`. */
+/** What a pager uses of a rule file. */
+export interface UsedRules {
+  /** Indices of the rules that it evaluates. */
+  readonly rules: readonly number[]
+  /** The labels by which it chooses its alerts. */
+  readonly chosenBy: readonly { readonly name: string; readonly value: readonly string[] }[]
+}
+
+/** What a scenario uses of a file. Nothing else of that file is stored in pages, parts and baselines. */
+export type FileUse = { readonly columns: AskedColumns } | UsedRules
+
+/** Reads a file named in a scenario, relative to the file that names it. */
 export type ReadFile = (
   path: string,
   from: string,
-  columns?: AskedColumns,
+  use?: FileUse,
 ) =>
   | {
       readonly file: string

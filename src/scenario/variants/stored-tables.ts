@@ -1,7 +1,8 @@
 /** An export of incidents or requests has customers and tokens. The reader of a page or a part must not get them. */
 import { type CsvTable, everyCell, findColumn, readTable, writeColumns } from '../../base/csv/index.js'
 import type { Original } from '../load.js'
-import type { AskedColumns } from '../shape/reading.js'
+import { storedRules } from '../prometheus/stored-rules.js'
+import type { AskedColumns, FileUse } from '../shape/reading.js'
 import { patchesOf, readVariant } from './variant.js'
 
 interface UsedColumn {
@@ -18,20 +19,25 @@ interface UsedTable {
 
 /**
  * The files that a scenario and its variants name, by their paths, for storing with it. A CSV file has only the columns
- * that are read, and numbers in place of keys. The scenario is the same with these files as with the real ones.
+ * that are read, and numbers in place of keys. A rule file has only the rules that pagers use, and a file without a known
+ * use is empty. The scenario is the same with these files as with the real ones.
  */
 export function storedTables(original: Original): Map<string, string> {
   if (original.tables.size === 0) return new Map()
   for (const patch of patchesOf(original)) readVariant(original, patch, [])
-  const stored = new Map(original.tables)
-  const used = new Map(
-    [...original.columns].map(([path, uses]) => [path, findUsed(stored.get(path)!, [...uses.values()])]),
-  )
+  const stored = new Map<string, string>()
+  const used = new Map<string, UsedTable | null>()
+  for (const [path, text] of original.tables) {
+    const uses: FileUse[] = [...(original.uses.get(path)?.values() ?? [])]
+    const ofPagers = uses.filter(use => 'rules' in use)
+    const asked = uses.flatMap(use => ('columns' in use ? [use.columns] : []))
+    stored.set(path, ofPagers.length === 0 ? '' : storedRules(text, ofPagers))
+    if (asked.length > 0) used.set(path, findUsed(text, asked))
+  }
   const numberOf = makeNumbering([...used.values()].flatMap(one => one?.columns ?? []))
   const numbered = (column: UsedColumn): UsedColumn =>
     column.roles.has('key') ? { ...column, cells: column.cells.map(numberOf) } : column
-  for (const [path, one] of used)
-    stored.set(path, one === null ? '' : writeColumns(one.table, one.columns.map(numbered)))
+  for (const [path, one] of used) if (one !== null) stored.set(path, writeColumns(one.table, one.columns.map(numbered)))
   return stored
 }
 

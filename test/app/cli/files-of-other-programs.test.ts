@@ -1,6 +1,6 @@
 // Forms of input that other programs really write.
 import { describe, expect, it } from 'vitest'
-import { makeSource } from '../../../src/base/diagnostics/index.js'
+import { makeSource, type Problem } from '../../../src/base/diagnostics/index.js'
 import { HOUR, MINUTE } from '../../../src/base/units/index.js'
 import { readRuleFile } from '../../../src/scenario/prometheus/rule-file.js'
 import { fake, nines } from './fake-environment.js'
@@ -67,9 +67,11 @@ describe('alert rules', () => {
     [`kind: ConfigMap\ndata: { rules.yml: ${JSON.stringify(RULES)} }`, 4],
     [`serverFiles:\n  alerting_rules.yml:\n${indented(4)}`, 6],
   ])('are found inside a file (%#)', (text, line) => {
-    const { rules, places } = readRuleFile(makeSource('a.yaml', text), [])
-    expect(rules.map(({ name }) => name)).toEqual(['Down'])
-    expect(places[0].source.text.slice(0, places[0].start).split('\n')).toHaveLength(line)
+    expect(readRuleFile(makeSource('a.yaml', text), []).rules.map(({ name }) => name)).toEqual(['Down'])
+    const problems: Problem[] = []
+    readRuleFile(makeSource('a.yaml', text.replace('expr', 'epxr')), problems)
+    const { file, start } = problems[0].span
+    expect((file === 'a.yaml' ? text : RULES).slice(0, start).split('\n')).toHaveLength(line)
   })
 
   const slo = (counter: boolean, bad: string, total: string) =>

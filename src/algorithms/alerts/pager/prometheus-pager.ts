@@ -114,7 +114,7 @@ export class PrometheusPager {
   }
 
   /** The alerting rules, each with a function for its present alerts. */
-  get alerts(): (Pick<BoundAlert, 'interval' | 'instances'> & { active(): AlertState })[] {
+  get alerts(): (Pick<BoundAlert, 'rule' | 'interval' | 'instances'> & { active(): AlertState })[] {
     return this.#rules.map(({ alert }, r) => ({ ...alert, active: () => this.#state.rules[r].active }))
   }
 

@@ -17,7 +17,8 @@ import { nameOf, readInput, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { OpenedFile } from '../opened-file.js'
 import { servePage } from '../page-server.js'
-import { assetsOf } from '../pages.js'
+import { assetsOf, carriedOf } from '../pages.js'
+import { reportLoaded, scenarioFrom } from '../load.js'
 import { shippedScenarios } from '../shipped.js'
 import { firstCommandOf, groupsOfShipped, questionIn, textOf } from './init-shipped.js'
 import { templateFor } from './init-template.js'
@@ -43,7 +44,6 @@ export async function studio(
     )
   }
   const shipped = await shippedScenarios(environment)
-  let named = file === undefined ? null : await readNamed(file, options, environment)
   const candidate =
     file === undefined || file === '-'
       ? null
@@ -52,6 +52,7 @@ export async function studio(
           shipped.map(({ path }) => path),
         )
   const opened = candidate?.isUsersFile() ? candidate : null
+  let named = file === undefined ? null : await readNamed(file, opened !== null, options, environment)
   const starter = { file: 'my-shop.yaml', text: templateFor('my-shop.yaml'), files: [] }
   const examples = await readExamples(environment)
   const assets = { ...(await assetsOf(true)), connects: opened !== null }
@@ -82,12 +83,19 @@ export async function studio(
   return EXIT.ok
 }
 
-async function readNamed(file: string, { color }: StudioOptions, environment: Environment): Promise<EmbeddedScenario> {
+async function readNamed(file: string, isOpened: boolean, { color }: StudioOptions, environment: Environment): Promise<EmbeddedScenario> {
   const input = await readInput(environment, file, mostBytes + 1)
   const decoded = decodeScenario(input.bytes, nameOf(input.at))
-  if (decoded.ok) return embeddedScenarioOf(input, decoded.text, environment.files.readNow)
-  showProblems(environment, { problems: [decoded.problem], sources: () => undefined }, color)
-  throw new CliExit(EXIT.usage)
+  if (!decoded.ok) {
+    showProblems(environment, { problems: [decoded.problem], sources: () => undefined }, color)
+    throw new CliExit(EXIT.usage)
+  }
+  const embedded = embeddedScenarioOf(input, decoded.text, environment.files.readNow)
+  if (isOpened || embedded.files.length === 0) return embedded
+  // Without a file on disk, saving is a download with the named files. It may have only what a report has.
+  const loaded = reportLoaded(environment, scenarioFrom(environment, input), color)
+  if ('why' in loaded) throw new CliExit(EXIT.usage)
+  return carriedOf(loaded, false, environment)!
 }
 
 /** The shipped scenarios that a page can run. */

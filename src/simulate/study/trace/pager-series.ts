@@ -1,5 +1,5 @@
 /** The series that the pagers of a trial scrape, and those that their Prometheus would write. */
-import { type Labels, labelOf } from '../../../algorithms/alerts/index.js'
+import { type Labels, labelOf, withLabels } from '../../../algorithms/alerts/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { prometheusOf, type World } from '../../cluster/index.js'
 import type { Probe, ProbeGroup, SeriesMetric } from './probes.js'
@@ -28,12 +28,12 @@ export function probesOfPagers(world: World, services: readonly number[], from: 
     )
     const { rules } = world.state.pagers![p].tally
     const pages: Probe = { metric: PAGES, labels: { detector: id }, read: () => sum(rules.map(rule => rule.pages)) }
-    const alerts = prometheus.alerts.map(({ interval, instances, active }) => {
+    const alerts = prometheus.alerts.map(({ rule, interval, instances, active }) => {
       const probes = instances.flatMap((labels, i) =>
         ['pending', 'firing'].map(alertstate => {
           const isSo = (): boolean =>
             active().some(one => one.instance === i && (one.firedAt === null) === (alertstate === 'pending'))
-          return { metric: ALERTS, labels: { ...own(labels), alertstate }, read: whileTrue(isSo) }
+          return { metric: ALERTS, labels: { ...own(withLabels(labels, rule.writtenLabels ?? {})), alertstate }, read: whileTrue(isSo) }
         }),
       )
       return groupOf(prometheus.offsets.evaluation, interval, probes)
