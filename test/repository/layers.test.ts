@@ -74,7 +74,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'solve/open-psa': ['saxes'],
   'simulate/study': ['tinypool', 'node:*'],
   'check/protocols': ['tinypool', 'node:*'],
-  'app/library': ['write-file-atomic', 'node:*'],
+  'app/library': ['node:*'],
   'app/testing': ['http-parser-js', 'resolve.exports', 'web-streams-polyfill', 'node:*'],
   'app/cli': ['@exodus/bytes', 'chalk', 'commander', 'picomatch', 'node:*'],
   'app/studio': [

@@ -37,7 +37,7 @@ export interface Files {
   readNow(path: string, limit: number): Uint8Array
   /** The same for a file that may be replaced afterwards: it does not become an input. */
   peek(path: string, limit: number): Uint8Array
-  /** At most the first `limit` bytes of such a file. None if it does not exist, or is not a regular file. */
+  /** At most the first `limit` bytes of such a file. None if it does not exist, is not a regular file, or is standard output. */
   head(path: string, limit: number): Promise<Uint8Array>
   /**
    * Replaces the file once all of the text is written. Throws the error of the operating system, or EINPUT for a file

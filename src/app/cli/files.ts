@@ -12,6 +12,7 @@ import {
   openSync,
   type Stats,
   statSync,
+  writeFileSync,
 } from 'node:fs'
 import { access, constants, open, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
@@ -38,6 +39,21 @@ export function identityOf(path: string): string {
     const file = linkedFrom(path)
     return resolve(linkedFrom(dirname(file)), basename(file))
   }
+}
+
+type Writer = (content: string | Buffer) => void
+
+/**
+ * Null unless the path leads to this process's standard output or standard error, as `/dev/stdout` does. The shell has
+ * opened that file, may append to it, and may write to it later. A socket cannot be opened again. Pipes and terminals can.
+ */
+function writerOfOwnStream(path: string): Writer | null {
+  const stats = statSync(path, { bigint: true, throwIfNoEntry: false })
+  if (stats === undefined || !(stats.isFile() || stats.isSocket())) return null
+  const fd = [1, 2].find(one => identity(fstatSync(one, { bigint: true })) === identity(stats))
+  if (fd === undefined) return null
+  return content =>
+    stats.isFile() ? writeFileSync(fd, content) : process[fd === 1 ? 'stdout' : 'stderr'].write(content)
 }
 
 /** The files of the real machine. A file that was read is overwritten only by `rewrite`. */
@@ -67,12 +83,14 @@ export function realFiles(): Files {
     peek: (path, limit) => readWhole(path, limit),
     async head(path, limit) {
       const isFile = (await stat(path).catch(() => null))?.isFile()
-      return isFile ? collect(createReadStream(path), limit) : new Uint8Array()
+      return isFile && writerOfOwnStream(path) === null ? collect(createReadStream(path), limit) : new Uint8Array()
     },
     async write(path, text) {
       await target(path)
       // Pieces can be more than one string holds.
-      replaceFile(path, typeof text === 'string' ? text : Buffer.concat(Array.from(text, piece => Buffer.from(piece))))
+      const content = typeof text === 'string' ? text : Buffer.concat(Array.from(text, piece => Buffer.from(piece)))
+      const write: Writer = writerOfOwnStream(path) ?? (whole => replaceFile(path, whole))
+      write(content)
     },
     rewrite: async (path, text) => replaceFile(path, text),
     setAside: temporaryTexts(),
@@ -93,18 +111,20 @@ export function realFiles(): Files {
     },
     async open(path) {
       await target(path)
-      const file = openSync(path, 'w')
+      const own = writerOfOwnStream(path)
+      const file = own === null ? openSync(path, 'w') : null
+      const write: Writer = own ?? (text => writeUnlessUnread(file!, text))
       let held = ''
       return {
         write(text) {
           held += text
           if (held.length < CHUNK) return
-          writeUnlessUnread(file, held)
+          write(held)
           held = ''
         },
         close() {
-          writeUnlessUnread(file, held)
-          closeSync(file)
+          write(held)
+          if (file !== null) closeSync(file)
         },
       }
     },

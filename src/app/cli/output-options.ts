@@ -111,7 +111,7 @@ async function requireSameKind({ flag, file }: Output, kind: FileKind | null, en
   const bytes = await environment.files.head(file, HEAD_BYTES).catch((error: unknown) => {
     throw fileError(environment, 'write', file, error)
   })
-  if (mayReplace(kind, bytes, file)) return
-  const help = `${flag} takes the name of the file to write; name another one`
-  throw usageError(environment, `${flag} would replace \`${file}\`, which is not ${kind}`, help)
+  if (mayReplace(kind, bytes)) return
+  const help = `${flag} takes the name of the file to write; name another one, or delete this one`
+  throw usageError(environment, `${flag} would replace \`${file}\`, which is not ${kind} as nines wrote it`, help)
 }

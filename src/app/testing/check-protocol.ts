@@ -231,9 +231,6 @@ function joined<C, S>(own: Conditions<C, S> = {}, added: Conditions<C, S> = {}):
 }
 
 function protectOtherFile(story: string): void {
-  if (
-    statSync(story, { throwIfNoEntry: false })?.isFile() &&
-    !mayReplace('a counterexample', readFileSync(story), story)
-  )
+  if (statSync(story, { throwIfNoEntry: false })?.isFile() && !mayReplace('a counterexample', readFileSync(story)))
     throw new TypeError(`story would replace ${story}, which is not a counterexample`)
 }

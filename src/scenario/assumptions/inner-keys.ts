@@ -141,7 +141,17 @@ export const ofPager: KeyTable<Scenario['pagers']> = {
   ...knownToAll('id', 'service', 'memory', 'minOutage', 'tickets'),
   config: {
     ...knownToAll('rate', 'counters', 'scrapeInterval', 'evaluationInterval', 'groupWait', 'groupInterval'),
-    rules: knownToAll('kind', 'name', 'interval', 'queryOffset', 'for', 'keepFiringFor', 'labels', 'writtenLabels', 'expression'),
+    rules: knownToAll(
+      'kind',
+      'name',
+      'interval',
+      'queryOffset',
+      'for',
+      'keepFiringFor',
+      'labels',
+      'writtenLabels',
+      'expression',
+    ),
     series: knownToAll('of', 'labels'),
   },
   offsets: knownToAll('scrape', 'evaluation'),

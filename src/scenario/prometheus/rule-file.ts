@@ -1,4 +1,10 @@
-import { type Labels, type PromRule, parsePromDuration, parsePromql, withoutComments } from '../../algorithms/alerts/index.js'
+import {
+  type Labels,
+  type PromRule,
+  parsePromDuration,
+  parsePromql,
+  withoutComments,
+} from '../../algorithms/alerts/index.js'
 import { makeSource, type Problem, type SourceText, say, suggest, words } from '../../base/diagnostics/index.js'
 import { failedSince, report } from '../shape/reading.js'
 import { parseTrees } from '../text/parse.js'

@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { WRITTEN } from '../../../src/app/cli/output-options.js'
+import { mayReplace } from '../../../src/app/library/outputs/index.js'
 import { filesOf, kept, linesOf } from '../../released/kept.js'
 import { folder, server } from '../../support/comparing.js'
 
 const given = {
   'a.yaml': server('expect: [availability(shop) >= 99.99%]'),
+  'long.yaml': server()
+    .replace('One server', `"[${'Ünser long name '.repeat(8)}]"`)
+    .replace('shop', 'shop-'.repeat(12) + 'x'),
+  'never.yaml': server('', ''),
   'many.yaml': server('variants: { slow: {}, fast: { nodes.web.mttr: 1m } }'),
   'log.yaml': filesOf('0.7.0')['stored/log.story.yaml'],
   'raft.yaml': filesOf('0.7.0')['log.yaml'],
@@ -23,9 +28,18 @@ const KINDS: Record<string, string[]> = {
       'run a.yaml',
       'run a.yaml -q',
       'run a.yaml many.yaml',
+      'run long.yaml',
+      'run long.yaml -q',
+      'run a.yaml --details --color always',
+      'solve long.yaml',
       'solve a.yaml',
       'solve a.yaml -q',
       'solve tree.xml',
+      'check stale.jsonl',
+      'check stale.jsonl stale.jsonl',
+      'check raft.yaml --runs 2 --no-cost -q',
+      'compare a.yaml --what-matters --points 20',
+      'compare a.yaml --what-matters --points 20 -q',
     ].flatMap(line => formats(line, ...PROSE)),
     ...['compare many.yaml', 'compare many.yaml -q', 'calc history outages.csv', 'calc fit outages.csv'].flatMap(line =>
       formats(line, ...PROSE),
@@ -33,11 +47,14 @@ const KINDS: Record<string, string[]> = {
     ...[
       'run a.yaml --dry-run',
       'compare many.yaml --dry-run',
+      'run long.yaml --dry-run',
+      'trace long.yaml',
+      'trace never.yaml --trial 1',
       'trace a.yaml',
       'trace raft.yaml --from 0s --to 1s',
       'solve tree.xml -q',
     ].flatMap(line => formats(line, 'text')),
-    ...['check stale.jsonl', 'check log.yaml', 'compare a.yaml --what-matters'].flatMap(line => formats(line, 'text')),
+    ...formats('check log.yaml', 'text'),
   ],
   json: [
     'run a.yaml',
@@ -100,6 +117,18 @@ describe('an option that writes a file', () => {
     ['policy.mjs', 'export default { pick: members => members[0] }\n'],
     ['Dockerfile', 'FROM node:20\n'],
     ['haproxy.cfg', 'defaults\n  timeout connect  5s\n'],
+    ['design.md', '# Design review\n\nWe chose two zones.\n\n## Reproduce\n\n```sh\nnines run a.yaml\n```\n'],
+    ['incident.md', '# FAIL: the launch\n\nWhat we have learnt.\n'],
+    ['owners.md', '### Owners\n| service | team |\n|---|---|\n| shop | ours |\n'],
+    ['todo.md', '- **availability**: ask on Monday\n'],
+    ['requirements.txt', 'flask==3.0\n'],
+    ['notes.txt', 'Our fault tree is in the wiki.\n'],
+    ['index.html', '<!doctype html>\n<title>Our team</title>\n'],
+    ['logo.svg', '<svg xmlns="http://www.w3.org/2000/svg" role="img"><text>Ours</text></svg>\n'],
+    ['flow.mmd', 'flowchart TB\n  a --> b\n'],
+    ['tests.xml', '<?xml version="1.0"?>\n<testsuites>\n  <testsuite name="ours" tests="1" time="0.2">'],
+    ['dashboard.json', '{ "title": "ours", "data": { "format": "nines.run/1" } }'],
+    ['noted.story.yaml', `# Found on Monday.\n${given['log.yaml']}`],
     ['trials.resume', filesOf('1.4.0')['stored/pods.resume']],
   ])('leaves %s as it is', async (name, text) => {
     const { nines, files } = folder({ ...given, [name]: text })
@@ -107,9 +136,35 @@ describe('an option that writes a file', () => {
     expect(files[name]).toBe(text)
   })
 
-  it('replaces an empty file, and any prose under the name of prose', async () => {
-    const { nines } = folder({ ...given, empty: '', 'summary.md': 'Results will follow.\n' })
-    expect((await nines('run a.yaml --trace empty -o summary.md')).code).toBe(1)
+  it('replaces an empty file, and a report that a shell has saved with colours and the line breaks of Windows', async () => {
+    const { out } = await folder(given).nines('run a.yaml --color always')
+    const { nines } = folder({ ...given, empty: '', 'out.txt': out.replaceAll('\n', '\r\n') })
+    expect((await nines('run a.yaml --trace empty -o out.txt')).code).toBe(1)
+  })
+
+  it('replaces a printed scenario only while it is unchanged', async () => {
+    const { out } = await folder(given).nines('print a.yaml')
+    const withoutChecksum = out.replace(/.*\n$/, '')
+    const codeOver = async (text: string) => (await folder({ ...given, text }).nines('print a.yaml -o text')).code
+    expect(await Promise.all([out, withoutChecksum].map(codeOver))).toEqual([0, 0])
+    const edited = [
+      out.replace('30d', '60d'),
+      `${out}# Ours.\n`,
+      withoutChecksum.replace('30d', '100d'),
+      `${withoutChecksum}precision: 5%\n`,
+    ]
+    expect(await Promise.all(edited.map(codeOver))).toEqual([2, 2, 2, 2])
+  })
+
+  it.each([
+    ['0.7.0', 'stored/log.story.yaml', 'a counterexample'],
+    ['0.7.0', 'stored/shop-1.json', 'a part'],
+    ['0.7.0', 'stored/baseline.json', 'a baseline'],
+    ['0.14.0', 'results/calc-fit.json', 'a result in JSON'],
+    ['1.4.0', 'stored/tables.html', 'a web page'],
+    ['2.0.0', 'stored/paged.html', 'a web page'],
+  ] as const)('knows what version %s wrote in %s', (version, file, kind) => {
+    expect(mayReplace(kind, Buffer.from(kept(`${version}/${file}`)))).toBe(true)
   })
 
   it('is among the written ones, or else only reads', async () => {

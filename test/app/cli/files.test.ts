@@ -1,4 +1,4 @@
-import fs, {
+import {
   chmodSync,
   linkSync,
   lstatSync,
@@ -12,7 +12,7 @@ import fs, {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { saveCounterexample } from '../../../src/app/cli/commands/check-counterexamples.js'
 import { realFiles } from '../../../src/app/cli/files.js'
 import { needSymbolicLinks } from '../../support/abilities.js'
@@ -41,15 +41,6 @@ describe('a file that a command writes', () => {
     expect([textOf('old.json'), textOf('made.json')]).toEqual(['new', 'made'])
     expect(statSync(at('old.json')).mode).toBe(mode)
     expect(lstatSync(at('link.json')).isSymbolicLink()).toBe(true)
-  })
-
-  it('is still the old one if the disk fills up', async () => {
-    const spy = vi.spyOn(fs, 'writeSync').mockImplementation(() => {
-      throw Object.assign(new Error('full'), { code: 'ENOSPC' })
-    })
-    const writing = realFiles().write(at('old.json'), ['first row', 'second row'])
-    await expect(writing.finally(() => spy.mockRestore())).rejects.toThrow('full')
-    expect([readdirSync(dir), textOf('old.json')]).toEqual([['old.json'], 'old'])
   })
 
   it('may be the story that a check has compared with its own', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { realFiles } from '../../../src/app/cli/files.js'
 import { main } from '../../../src/app/cli/program.js'
+import { withPrintMark } from '../../../src/app/library/outputs/index.js'
 import { readModuleFiles } from '../../../src/base/modules/index.js'
 import { hasSymbolicLinks, needSymbolicLinks } from '../../support/abilities.js'
 import { fake, nines } from './fake-environment.js'
@@ -96,7 +97,7 @@ describe('on a real disk', () => {
   const texts = {
     'base.yaml': 'version: 1\nname: a\nhorizon: 1y\nservices: { s: { on: n } }\n',
     'shop.yaml': 'extends: base.yaml\nnodes: { n: { mtbf: 9d, mttr: { empirical: { csv: r.csv, unit: m } } } }\n',
-    'printed.yaml': 'version: 1 # a.yaml:1\nname: a\nhorizon: 1y\nnodes: { n: {} }\nservices: { s: { on: n } }\n',
+    'printed.yaml': withPrintMark('version: 1\nname: a\nhorizon: 1y\nnodes: { n: {} }\nservices: { s: { on: n } }\n'),
     'r.csv': 'minutes\n5\n7\n',
     'outages.csv': 'start,end\n2025-01-01 10:00,2025-01-01 11:00\n',
     'p.mjs': "import './lib/log'\nexport const entry = new URL('server.cjs', import.meta.url)\n",

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -57,6 +57,45 @@ describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () 
   it('is an error if a file takes only a part of the results', () => {
     const { status, stderr } = shell('ulimit -f 1; NODE_DISABLE_COMPILE_CACHE=1 nines schema > cut.json')
     expect([status, stderr]).toEqual([2, 'error: cannot write the results: the file is too large\n'])
+  })
+})
+
+// A limit on the size of files acts like a disk that fills up: the first write is short, and only the next one fails.
+describe('a disk that takes only a part of a file', () => {
+  const limited = (line: string) => shell(`ulimit -f 1; NODE_DISABLE_COMPILE_CACHE=1 nines ${line}`)
+
+  it.each([
+    ['solve kept.yaml -o old.json', 'old.json'],
+    ['init old.yaml --force --from web-shop', 'old.yaml'],
+  ])('leaves the old file of `%s`, and no other', (line, file) => {
+    shell(`nines ${line}`)
+    const [text, names] = [read(file), readdirSync(dir)]
+    expect(limited(line)).toMatchObject({ status: 2, stderr: expect.stringContaining('the file is too large') })
+    expect([read(file), readdirSync(dir)]).toEqual([text, names])
+  })
+
+  it.each(['--trace cut.jsonl', '--resume cut.resume', '--format json -o /dev/stdout > cut.log'])(
+    'is an error with `%s`',
+    words => {
+      const stderr = expect.stringContaining('the file is too large')
+      expect(limited(`run kept.yaml ${words}`)).toMatchObject({ status: 2, stderr })
+    },
+  )
+})
+
+describe("an output that is the process's own stream", () => {
+  it.each([
+    ['solve kept.yaml -q -o /dev/stdout', 1, 'PASS'],
+    ['solve kept.yaml -q -o /dev/stderr', 2, 'PASS'],
+    ['run kept.yaml --trials 2 --trace /dev/stdout', 1, '"level"'],
+  ])('keeps the lines around it with `%s`', (line, fd, word) => {
+    shell(`echo before > log; { nines ${line}; echo after >&${fd}; } ${fd}>> log`)
+    expect(read('log')).toMatch(new RegExp(`^before\\n.*${word}.*after\\n$`, 's'))
+  })
+
+  // The pipes of a process that Node starts are sockets.
+  it('is written if it is a socket', () => {
+    expect(shell('nines solve kept.yaml -q -o /dev/stdout').stdout).toMatch(/^PASS/)
   })
 })
 

@@ -181,3 +181,14 @@ costly.each([
   const [policy] = /default-src[^"]*/.exec(await (await fetch(url)).text())
   expect([policy.includes("connect-src 'self'"), (await fetch(`${url}/file`)).ok]).toEqual([isSaved, isSaved])
 })
+
+it('the studio has only what a report has of the files that a scenario from standard input names', async () => {
+  const cwd = join(home, 'test/released/2.0.0/scenarios')
+  const child = spawn(process.execPath, [join(home, 'dist/cli/main.js'), 'studio', '-'], { cwd })
+  onTestFinished(() => void child.kill())
+  child.stdin.end('extends: paged.yaml\n')
+  const url = `${await once(child.stdout, 'data')}`.trim()
+  const { named } = JSON.parse(/data-name="studio">([^<]*)/.exec(await (await fetch(url)).text())[1])
+  expect(named.files.map(({ path }) => path)).toEqual(['values.yaml'])
+  expect(JSON.stringify(named)).not.toContain('private')
+})

@@ -1,4 +1,5 @@
 import { printResolved, scenarioJsonSchema } from '../../../scenario/index.js'
+import { withPrintMark } from '../../library/outputs/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { showProblems } from '../input.js'
@@ -20,7 +21,9 @@ export async function print(file: string, options: PrintOptions, environment: En
   if (read.scenario === null) throw new CliExit(EXIT.usage)
   const { format, output = null } = options
   const text =
-    format === 'yaml' ? printResolved(read) : (await import('./print-picture.js')).pictureOf(read.scenario, format)
+    format === 'yaml'
+      ? withPrintMark(printResolved(read))
+      : (await import('./print-picture.js')).pictureOf(read.scenario, format)
   await emit(environment, text, output)
   return EXIT.ok
 }

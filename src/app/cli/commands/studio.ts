@@ -15,10 +15,10 @@ import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { nameOf, readInput, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
+import { reportLoaded, scenarioFrom } from '../load.js'
 import { OpenedFile } from '../opened-file.js'
 import { servePage } from '../page-server.js'
 import { assetsOf, carriedOf } from '../pages.js'
-import { reportLoaded, scenarioFrom } from '../load.js'
 import { shippedScenarios } from '../shipped.js'
 import { firstCommandOf, groupsOfShipped, questionIn, textOf } from './init-shipped.js'
 import { templateFor } from './init-template.js'
@@ -83,7 +83,12 @@ export async function studio(
   return EXIT.ok
 }
 
-async function readNamed(file: string, isOpened: boolean, { color }: StudioOptions, environment: Environment): Promise<EmbeddedScenario> {
+async function readNamed(
+  file: string,
+  isOpened: boolean,
+  { color }: StudioOptions,
+  environment: Environment,
+): Promise<EmbeddedScenario> {
   const input = await readInput(environment, file, mostBytes + 1)
   const decoded = decodeScenario(input.bytes, nameOf(input.at))
   if (!decoded.ok) {

@@ -1,33 +1,37 @@
 /**
- * Tells what an existing file is, so that no option replaces a file of another kind than it writes. After
+ * Tells what an existing file is, so that an option replaces only what `nines` wrote, and only of its own kind. After
  * `--trace *.yaml`, the first scenario is the value of the option. A file that is not recognised is never replaced.
  */
-import { extname } from 'node:path'
+import { decodeText } from '../../../base/diagnostics/index.js'
+import { isPrintedScenario } from './printed-scenario.js'
+import { isReportInProse } from './reports-in-prose.js'
 
 /** A file of `--save-advice` begins with this line. */
 export const ADVICE_MARK = '# Written by `nines --save-advice`, which replaces this file while it has this line.'
 
-/** The beginning of a file that is enough to tell its kind. No scenario is longer. */
-export const HEAD_BYTES = 2 ** 20
+/** The beginning of a file that is enough to tell its kind. A printed scenario or a report in Markdown is needed whole. */
+export const HEAD_BYTES = 2 ** 25
 
-/** The first kind that fits counts. */
+/** The first kind that fits counts. Each sign is one that other programs and people do not write. */
 const KINDS = {
-  'saved advice': (head: string) => head.startsWith(ADVICE_MARK),
-  'a printed scenario': /^\w.* # (?:default|.+:\d+)\r?\n/,
-  'a counterexample': (head: string) => YAML.test(head) && /^services:/m.test(head) && /^schedule:/m.test(head),
-  'a baseline': (head: string) => formatIn(head) === 'baseline',
-  'a part': (head: string) => formatIn(head) === 'part',
-  'a result in JSON': (head: string) => ![null, 'resume'].includes(formatIn(head)),
+  'saved advice': (text: string) => text.startsWith(ADVICE_MARK),
+  'a printed scenario': isPrintedScenario,
+  'a counterexample': /^\w.*\nschedule:\n {2}version: \d+\n {2}service: /s,
+  'a baseline': (text: string) => formatIn(text) === 'baseline',
+  'a part': (text: string) => formatIn(text) === 'part',
+  'a result in JSON': (text: string) => ![null, 'resume'].includes(formatIn(text)) || text === '[]\n',
   'a JSON Schema of scenarios': /^\{\s*"\$schema".*"title": ?"nines scenario"/s,
   'a trace': /^\{"time":-?\d+,"level":/,
-  'a trace for Perfetto': /^\{"traceEvents":\[\r?\n\{"ph":"M"/,
-  'a web page': /^<!doctype html>/i,
-  'an SVG picture': /^<svg /,
-  'a JUnit report': /^<\?xml[^>]*>\s*<testsuites/,
-  'a Mermaid diagram': /^flowchart /,
+  'a trace for Perfetto': /^\{"traceEvents":\[\n\{"ph":"M","name":"process_name","pid":\d+,"tid":\d+,"args"/,
+  'a web page': /^<!doctype html>.*\n.*\n.*<meta name="generator" content="nines /,
+  'an SVG picture':
+    /^<svg xmlns="[^"]*" (?:class="system-picture" role="img" |role="img" [^>]* font-family="Helvetica, Arial, sans-serif" font-size="12" fill=)/,
+  'a JUnit report':
+    /^<\?xml[^>]*>\n<testsuites>\n(?:<\/testsuites>| {2}<testsuite name="[^"]*" tests="\d+" failures="\d+" errors="\d+" skipped="\d+" time="0">)/,
+  'a Mermaid diagram': /^flowchart TB\n {2}accTitle: .*\n {2}classDef service fill:/s,
   'a text of OpenMetrics': /^# TYPE nines_/,
   'a result in CSV': /^(?:variant,(?:trial,service|.*metric,value,low,high)|input,range,total),/,
-  'a report in text or Markdown': (head: string, path: string) => isReport(head, path),
+  'a report in text or Markdown': isReportInProse,
 } as const
 
 export type FileKind = keyof typeof KINDS
@@ -46,38 +50,26 @@ const OF_FORMAT: Readonly<Record<string, FileKind>> = {
 
 export const kindOfFormat = (format: string): FileKind => OF_FORMAT[format] ?? 'a report in text or Markdown'
 
-/** Whether a file of this kind may replace the one at `path`, which begins with these bytes. */
-export function mayReplace(kind: FileKind, bytes: Uint8Array, path: string): boolean {
-  const head = new TextDecoder().decode(bytes)
-  return head.trim() === '' || recogniseKind(head, path) === kind
+/** Whether a file of this kind may replace one that begins with these bytes. */
+export function mayReplace(kind: FileKind, bytes: Uint8Array): boolean {
+  // Git and the shells of Windows may change the line breaks and the encoding.
+  const text = decodeText(bytes).replaceAll('\r\n', '\n')
+  return text.trim() === '' || recogniseKind(text) === kind
 }
 
-/** Null for any file that `nines` does not write, such as a scenario or a list of incidents. */
-function recogniseKind(head: string, path: string): FileKind | null {
+/** Null for any file that `nines` did not write, such as a scenario, a list of incidents or a document. */
+function recogniseKind(text: string): FileKind | null {
   const fits = (kind: FileKind): boolean => {
     const sign = KINDS[kind]
-    return sign instanceof RegExp ? sign.test(head) : sign(head, path)
+    return sign instanceof RegExp ? sign.test(text) : sign(text)
   }
   return (Object.keys(KINDS) as FileKind[]).find(fits) ?? null
 }
 
 /** `run` for a JSON document of the format `nines.run/1`, and `fit` for that of `calc fit`; null for other files. */
-function formatIn(head: string): string | null {
-  return /^[{[].*?"(?:format": ?"nines\.|form": ?"(?=history"|fit"))([\w-]+)/s.exec(head)?.[1] ?? null
-}
-
-/** The first line of a report in text has a verdict, the first fact of the calculator, or the details of a run. */
-const TEXT =
-  /^(?:PASS|FAIL|UNKNOWN|DONE|availability|file) {2}|^\w.*(?: · seed | · forecast, | {2}fault tree | by formula, )/
-/** A report in Markdown begins with a heading that has a verdict or a table, or with a list of facts. */
-const MARKDOWN = /^#{1,3} (?:PASS|FAIL|UNKNOWN)|^#{1,3} .*\n\|---|^(?:- )?\*\*/s
-/** Its comments look like headings. */
-const YAML = /^(?:(?:#.*|---)?\r?\n)*[a-z][\w-]*:\s/
-/** JSON or XML; rows that begin with a number; a table, also below a title; a log of Jepsen; binary data. */
-const DATA = [/^\s*[{[<]/, /^\d(?!\d*\. )/m, /^.*([,;\t]).*\n.*\1/, /[,;\t]"?\d.*\n.*[,;\t]"?\d/, /:invoke\b/, /\0/]
-
-/** Prose has no fixed form, so a name that promises prose is enough, unless the file has data. */
-function isReport(head: string, path: string): boolean {
-  const isProse = /^\.(?:txt|md|markdown)$/i.test(extname(path)) && !DATA.some(sign => sign.test(head))
-  return TEXT.test(head) || (!YAML.test(head) && (isProse || MARKDOWN.test(head)))
+function formatIn(text: string): string | null {
+  const ofCalculator = /^\{\s*"version": ?1,\s*"form": ?"(history|fit)"/
+  // A formatter may have sorted the keys of a baseline or a part.
+  const named = /^(?:\[\s*)?\{\s*(?:"checksum": ?"\w+",\s*)?"format": ?"nines\.([\w-]+)/
+  return (named.exec(text) ?? ofCalculator.exec(text))?.[1] ?? null
 }

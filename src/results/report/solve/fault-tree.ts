@@ -27,7 +27,7 @@ export const renderFaultTreeVerdict = (result: FaultTreeResult, options: TextOpt
 /** A report for each top event. The last one has the command. */
 export function faultTreeReports({ tops, reproduce }: FaultTreeResult, format: ReportFormat): Report[] {
   return tops.map((top, i) => ({
-    headline: { verdict: null, figure: topText(top), name: top.gate, how: top.tree && `fault tree ${top.tree}` },
+    headline: { verdict: null, figure: topText(top), name: top.gate, how: `fault tree ${top.tree}`.trimEnd() },
     summary: [
       factsBlock(topFacts(top)),
       ...cutSetBlocks(

@@ -33,7 +33,11 @@ export function probesOfPagers(world: World, services: readonly number[], from: 
         ['pending', 'firing'].map(alertstate => {
           const isSo = (): boolean =>
             active().some(one => one.instance === i && (one.firedAt === null) === (alertstate === 'pending'))
-          return { metric: ALERTS, labels: { ...own(withLabels(labels, rule.writtenLabels ?? {})), alertstate }, read: whileTrue(isSo) }
+          return {
+            metric: ALERTS,
+            labels: { ...own(withLabels(labels, rule.writtenLabels ?? {})), alertstate },
+            read: whileTrue(isSo),
+          }
         }),
       )
       return groupOf(prometheus.offsets.evaluation, interval, probes)
