@@ -37,6 +37,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'src/simulate/study/run/thread-pool.ts setInterval': 'tells worker threads of an interrupt',
   'src/simulate/study/run/thread-pool.ts process': 'keeps an option of Node from worker threads',
   'src/simulate/study/run/trials.ts setImmediate': 'lets an interrupt in between two trials; no result depends on when',
+  'src/app/library/outputs/replace-file.ts crypto': 'names a temporary file',
   'src/app/testing/assert-targets.ts process': 'prints the warnings about a scenario into the output of a test',
   'src/algorithms/balancers/own/guard.ts Math.random': 'is disabled while the policy of a user runs',
   'src/algorithms/balancers/own/guard.ts Date': 'is disabled while the policy of a user runs',

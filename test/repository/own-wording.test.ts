@@ -15,8 +15,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'stored/': 'reads the sentences of earlier releases, which have no kinds',
   'algorithms/balancers/haproxy/config-': 'reads the files of HAProxy',
   'algorithms/balancers/nginx/': 'reads the files and variables of nginx',
-  'app/library/outputs/file-kinds.ts':
-    'reads the beginning of any existing file, to tell whether an output may replace it',
+  'app/library/outputs/': 'reads any existing file, to tell whether an output may replace it',
   'app/testing/': 'reads the source, the calls and the packets of Node programs',
   'base/csv/': 'reads CSV files',
   'base/incidents/': 'reads records of outages',

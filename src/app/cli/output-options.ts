@@ -112,6 +112,6 @@ async function requireSameKind({ flag, file }: Output, kind: FileKind | null, en
     throw fileError(environment, 'write', file, error)
   })
   if (mayReplace(kind, bytes)) return
-  const help = `${flag} takes the name of the file to write; name another one, or delete this one`
+  const help = `${flag} takes the name of the file to write; name another one`
   throw usageError(environment, `${flag} would replace \`${file}\`, which is not ${kind} as nines wrote it`, help)
 }
