@@ -76,4 +76,21 @@ expect: ['request-availability(users) >= 99.9%']`,
     )
     expect(printed).toContain('these shares are rough')
   })
+
+  it.each([
+    ['0.012%', true],
+    ['0%', false],
+  ])('with `errors: %s` beside a larger cause are marked: %s', async (errors, isMarked) => {
+    const printed = await printedBy(
+      'run a.yaml --traffic sampled',
+      `horizon: 1y
+nodes: { web: { count: 3, mtbf: 60d, mttr: 30m }, db: { mtbf: 60d, mttr: 40m } }
+services:
+  store: { on: db }
+  shop: { on: web, concurrency: 20, errors: ${errors}, depends-on: store, balancer: { health-check: haproxy } }
+workload: { users: { to: shop, arrivals: 50/s, service: 20ms, timeout: 1s } }
+expect: ['request-availability(users) >= 99.5%']`,
+    )
+    expect(printed.includes('these shares are rough')).toBe(isMarked)
+  })
 })

@@ -96,6 +96,8 @@ export interface SampledWorkload {
   readonly changes: number
   /** Contributions to the variance of the failed share: trials, settled states, changes. They sum to 1. */
   readonly variance: { readonly trials: number; readonly settled: number; readonly changes: number }
+  /** Present if the sample is too small to measure the failures that the `errors` of a service cause. */
+  readonly hasRoughErrors?: true
 }
 
 const number = z.number()
@@ -148,6 +150,7 @@ export const sampledTrafficSchema = z.strictObject({
       settled: number,
       changes: number,
       variance: z.strictObject({ trials: number, settled: number, changes: number }),
+      hasRoughErrors: z.literal(true).optional(),
     }),
   ),
 })

@@ -26,7 +26,8 @@ export function causeBlocks(
   // Without a balancer a request fails when its service is down.
   const ranking = own.rows.length === 0 && workload.failed > 0 && service ? causeRanking(service, most) : own
   const { low, high } = workload.unavailability
-  const isRough = result.sampled !== undefined && own.rows.length > 1 && high > WIDE * low
+  const sampled = result.sampled?.workloads.find(({ id }) => id === workload.id)
+  const isRough = sampled !== undefined && (sampled.hasRoughErrors || (own.rows.length > 1 && high > WIDE * low))
   const remarks = [...(ranking.remarks ?? []), ...(isRough ? [ROUGH_SHARES] : [])]
   const block = { kind: 'ranking', ...ranking, ...(remarks.length > 0 && { remarks }) } as const
   if (!isMissedByAnswers(target)) return [block]

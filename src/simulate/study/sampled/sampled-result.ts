@@ -9,7 +9,7 @@ import type {
 } from '../../../results/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { shareOfRequests } from './draws.js'
-import type { AnyStratum, StratumError } from './errors.js'
+import type { AnyStratum, SampleError, StratumError } from './errors.js'
 import { errorInSample, spreadBetweenTrials } from './estimate.js'
 import type { TrafficSample } from './strata.js'
 import { type ChangeStratum, StateStratum } from './stratum.js'
@@ -66,7 +66,20 @@ function describeWorkload(sample: TrafficSample, w: number): SampledWorkload {
       settled: shareIn(sum(ofStates.map(({ variance }) => variance))),
       changes: shareIn(sum(ofChanges.map(({ variance }) => variance))),
     },
+    ...(hasRoughErrors(sample, error) && { hasRoughErrors: true }),
   }
+}
+
+/** A count of 64 has the 95% interval ±25%. */
+const ENOUGH_ERRORS = 64
+/** Reports print a smaller share of the failures as `<1%`. */
+const LEAST_SHARE = 0.01
+
+/** With `errors: 0.01%`, a sample of 20,000 requests has two on average, and often none. */
+function hasRoughErrors(sample: TrafficSample, { failed, requests }: SampleError): boolean {
+  return sample.strata.plan.scenario.services
+    .map(({ errors = [] }) => Math.max(0, ...errors))
+    .some(share => share * requests > LEAST_SHARE * failed && share * sample.simulated < ENOUGH_ERRORS)
 }
 
 /** The figures of one stratum for the clients of a service. */
