@@ -21,6 +21,7 @@ export {
   problem,
   sortProblems,
 } from './problem.js'
+export { REMOVED_CODES } from './removed-codes.js'
 export { renderGithub } from './render-github.js'
 export { renderJson } from './render-json.js'
 export { renderConcise, renderText, wrap } from './render-text.js'

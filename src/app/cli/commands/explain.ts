@@ -4,6 +4,7 @@ import {
   findTopics,
   explain as pageOf,
   pages,
+  REMOVED_CODES,
   renderPage,
   suggest,
   terms,
@@ -22,6 +23,9 @@ const MOST_MEANINGS = 6
 const MOST_PAGES = 3
 const MOST_TOPICS = 2
 
+const REMOVED =
+  'Earlier versions reported this code, and their results may still have it. This version does not. Run the scenario again, because its verdict may have changed.'
+
 /** Prints the meaning of a code, a key, a metric or a term, and where the manual speaks of it. Without words, lists all codes. */
 export async function explain(words: readonly string[], environment: Environment): Promise<number> {
   if (words.length === 0) {
@@ -29,6 +33,11 @@ export async function explain(words: readonly string[], environment: Environment
     return EXIT.ok
   }
   const asked = words.join(' ')
+  const removed = REMOVED_CODES.get(asked.toUpperCase())
+  if (removed !== undefined) {
+    environment.stdout.write(entry(`${asked.toUpperCase()}: ${removed}`, REMOVED))
+    return EXIT.ok
+  }
   const page = pageOf(asked)
   const parts = page === null ? await meaningsOf(asked, environment) : [renderPage(page)]
   const name = normalized(asked)

@@ -1,0 +1,25 @@
+/** The titles of codes that only earlier releases report. Stored results and logs still have them, so they are never used again. */
+export const REMOVED_CODES: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    R462: 'assumed outages of a provider',
+    R537: 'a latency is met only because failed requests do not count',
+    R538: 'a default decides who learns of a failure',
+    R539: 'the service is up, and its requests fail',
+    R543: 'a variant adds bare members to a service that holds data',
+    R545: 'a latency without a service time',
+    R547: 'latencies are compared without the time between regions',
+    R551: 'variants tie, and their requests were not compared',
+    R560: 'a target that `certainty` does not cover',
+    S125: 'a CSV file in an old code page',
+    S126: 'a CSV column named for another unit',
+    S347: 'a needed call that a target on time ignores',
+    S352: 'requests ignore shards',
+    S366: 'callers that share one balancer',
+    S388: 'MySQL without a description of its failover',
+    S391: 'an imported entry service that depends on few others',
+    S393: 'a fault without effect',
+    S397: 'regions without a latency',
+    S398: 'a single point of failure that never fails',
+    S399: 'a disk that follows its pod to another zone',
+  }),
+)
