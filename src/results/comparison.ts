@@ -21,11 +21,11 @@ export function keeps(unit: Unit, op: Operator): (value: number, threshold: numb
 }
 
 /**
- * A target as the file states it: it holds if `value op threshold` does. For an availability the numbers are
+ * A target as the file states it. It has passed if `value op threshold` holds, unless its verdict is `unknown`. For an availability the numbers are
  * availabilities, while the other fields have unavailabilities.
  */
 export interface AsWritten {
-  /** The observed value; null if unknown. */
+  /** The figure that has decided, which is that of an exact formula if there is one; null if unknown. */
   readonly value: number | null
   /** Lower end of its interval; null if unknown. */
   readonly low: number | null
@@ -37,13 +37,26 @@ export interface AsWritten {
   readonly threshold: number
 }
 
+/** The distance between the numbers from 0.5 to 1. */
+const STEP_BELOW_ONE = Number.EPSILON / 2
+
+/** @param whole what an availability and its unavailability add up to, which is 0 for their differences */
 export function asWritten(
   unit: Unit,
   op: Operator,
   threshold: number,
-  { value, low, high }: Pick<AsWritten, 'value' | 'low' | 'high'>,
+  { value: estimate, low, high }: Pick<AsWritten, 'value' | 'low' | 'high'>,
+  whole: 0 | 1 = 1,
 ): AsWritten {
+  // The ends decide, so an estimate outside of them could contradict the verdict.
+  const value = estimate === null ? null : Math.min(Math.max(estimate, low ?? estimate), high ?? Infinity)
   if (unit !== 'unavailability') return { value, low, high, op, threshold }
-  const available = (unavailable: number | null): number | null => (unavailable === null ? null : 1 - unavailable)
-  return { value: available(value), low: available(high), high: available(low), op, threshold: 1 - threshold }
+  const written = whole - threshold
+  const available = (unavailable: number | null): number | null => {
+    if (unavailable === null) return null
+    // An unavailability of 1e-20 misses 100%, although 1 - 1e-20 is rounded to 1.
+    const isRoundedOntoThreshold = whole - unavailable === written && unavailable !== threshold
+    return isRoundedOntoThreshold ? written + Math.sign(threshold - unavailable) * STEP_BELOW_ONE : whole - unavailable
+  }
+  return { value: available(value), low: available(high), high: available(low), op, threshold: written }
 }

@@ -92,7 +92,7 @@ export interface RunResult {
   readonly record?: RecordCheck
   /** Notes that concern the use of the figures. */
   readonly notes: readonly Note[]
-  /** Number of events over all trials. Those of a sample of requests count only where these meet calls or a protocol. */
+  /** Number of events over all trials. Those of a sample of requests are included. */
   readonly events: number
   /** Hexadecimal digest that changes when any event of any trial changes. */
   readonly fingerprint: string
@@ -370,7 +370,7 @@ export interface ExpectationResult {
   readonly threshold: number
   /** Unit of the figures. A `duration` is in microseconds. */
   readonly unit: Unit
-  /** Estimate in `unit`. */
+  /** The estimate of the trials in `unit`. Where `formula` decides, it may lie on the other side of the threshold. */
   readonly observed: Estimate | null
   /** Further trials that a verdict probably needs; null if it is not `unknown`, or if their number is unknown. */
   readonly moreTrials: number | null

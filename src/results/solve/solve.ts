@@ -20,9 +20,7 @@ export interface SolveResult {
   readonly version: string
   /** The solved scenario. */
   readonly scenario: SolvedScenario
-  /**
-   * The worst verdict of the targets that formulas can check; `unknown` if there are targets and none can be checked.
-   */
+  /** The worst verdict of the targets. One that is `not-solved` counts as `unknown`. */
   readonly verdict: Verdict
   /** The verdict on each target. */
   readonly expectations: readonly SolvedExpectation[]
@@ -52,7 +50,7 @@ export interface SolvedExpectation
     | 'ranges'
     | 'withdrawn'
   > {
-  /** `not-solved`: formulas do not cover this target, and it does not count for the overall verdict. */
+  /** `not-solved`: formulas do not cover this target, and it counts as `unknown` for the overall verdict. */
   readonly verdict: Verdict | 'not-solved'
   /** Value in the metric's unit; null if unknown. */
   readonly observed: number | null

@@ -1,4 +1,5 @@
 import {
+  asWritten,
   type Decision,
   decide,
   type ExpectationResult,
@@ -68,7 +69,8 @@ export function judgeDifference<D extends VerdictDoubt>(
   }
   const interval = test?.estimate ?? null
   const decision = decide({ ...expectation, unit }, { interval, doubts })
-  // `asWritten` would take the difference for an unavailability.
-  const { asWritten: _, ...result } = judgedTarget({ ...expectation, name }, interval, decision, context)
-  return { result, decision }
+  const result = judgedTarget({ ...expectation, name }, interval, decision, context)
+  const figure = interval ?? { value: null, low: null, high: null }
+  const written = asWritten(unit, expectation.op, expectation.threshold, figure, 0)
+  return { result: { ...result, asWritten: written }, decision }
 }

@@ -1,5 +1,6 @@
 /** The result of a target in a run. The judge decides it; this file only collects the evidence and words the answer. */
 import {
+  asWritten,
   type Decision,
   decide,
   type Estimate,
@@ -92,6 +93,10 @@ function judgeTarget(study: StudyTrials, target: Expectation, byFormula: Formula
   const result: ExpectationResult = {
     ...(stored === null ? plain : { ...judgedTarget(target, stored, blamed, context), exact: true }),
     moreTrials: plain.moreTrials,
+    asWritten:
+      decision.by === 'formula'
+        ? asWritten(limit.unit, target.op, target.threshold, byFormula.formula!)
+        : plain.asWritten,
     ...(isForced && blamed.by === 'interval' && isOpen && { why: TOO_NEAR }),
     ...((decision.by === 'formula' || byFormula.isContradicted) && { formula: byFormula.formula!.value }),
   }
