@@ -1,5 +1,7 @@
+import { MINUTE } from '../../base/units/index.js'
 import { promDurationOf } from './duration.js'
-import { type Syntax, syntaxOf } from './syntax.js'
+import { withPortableNames } from './portable-names.js'
+import { type Syntax, syntaxOf, withReplaced } from './syntax.js'
 
 /** A service level indicator, as queries in PromQL. A query may have `{{.window}}` in place of its range. */
 export type Indicator = (
@@ -27,39 +29,62 @@ const PLACEHOLDER = /\{\{\s*\.[wW]indow\s*\}\}/g
 export const withWindow = (query: string, window: number): string =>
   query.trim().replace(PLACEHOLDER, promDurationOf(window))
 
+const hasWindow = (query: string): boolean => withWindow(query, MINUTE) !== query.trim()
+
+/** A query of the user as it stands in a rule. */
+const filled = (query: string, window: number): string => withPortableNames(withWindow(query, window))
+
 /** A query as the operand of an operator. A comment must not swallow the parenthesis. */
 const enclosed = (query: string): string => (/[\n#]/.test(query) ? `(\n${query}\n)` : `(${query})`)
 
-/** The PromQL for the share of errors in a window. The queries must be valid. */
-export function errorRatioOf(indicator: Indicator, window: number, isSlice = false): string {
-  const { slices, ...plain } = indicator
-  const meanOf = (query: string, step = ''): string =>
-    `avg_over_time(${enclosed(query)}[${promDurationOf(window)}:${step}])`
-  if (slices !== undefined) {
-    const ratio = enclosed(errorRatioOf(plain, slices.length, true))
-    // A slice without requests has the ratio NaN, for which a comparison is false.
-    const bad = slices.allowed === null ? `${ratio} >= 0` : `${ratio} > bool ${slices.allowed}`
-    return meanOf(bad, promDurationOf(slices.length))
+/** A quotient or a quantile of no requests is NaN, which alone differs from itself. It would spoil a mean. */
+const withoutNaN = (query: string): string => `${enclosed(query)} == ${enclosed(query)}`
+
+/** The default interval of Prometheus between scrapes. Shorter ones are common, and longer ones are rare. */
+const SCRAPE_INTERVAL = MINUTE
+
+/** The range of a query that judges a moment. With the range of a long window, one burst would spoil all its moments. */
+const MOMENT = 5 * MINUTE
+
+/** The PromQL for the share of errors in a window. Time without requests is neither good nor bad. The queries must be valid. */
+export function errorRatioOf({ slices, ...indicator }: Indicator, window: number): string {
+  if (slices === undefined) return ratioOf(indicator, window, false)
+  // A rate misses the requests between the last scrape of a slice and the first of the next. They may be the only ones,
+  // so a slice that shows none looks back by one more scrape.
+  const [own, wider] = [0, SCRAPE_INTERVAL].map(more => enclosed(ratioOf(indicator, slices.length + more, true)))
+  const ratio = `${own}\nor\n${wider}`
+  const bad = slices.allowed === null ? ratio : `${enclosed(ratio)} > bool ${slices.allowed}`
+  return meanOf(bad, window, promDurationOf(slices.length))
+}
+
+const meanOf = (query: string, window: number, step = ''): string =>
+  `avg_over_time(${enclosed(query)}[${promDurationOf(window)}:${step}])`
+
+/** Without requests, a slice has no result. A window may have NaN, which is above no threshold. */
+function ratioOf(indicator: Indicator, window: number, isSlice: boolean): string {
+  if (indicator.kind === 'threshold') {
+    const query = withoutNaN(filled(indicator.query, Math.min(window, MOMENT)))
+    return `1 - ${meanOf(`${enclosed(query)} ${indicator.comparison}`, window)}`
   }
-  const query = withWindow(plain.query, window)
-  if (plain.kind === 'threshold') return `1 - ${meanOf(`${enclosed(query)} ${plain.comparison}`)}`
-  if (!('total' in plain)) {
-    const share = query === plain.query.trim() ? meanOf(query) : enclosed(query)
-    return plain.kind === 'success' ? `1 - ${share}` : share
+  if (!('total' in indicator)) {
+    const query = withoutNaN(filled(indicator.query, window))
+    const share = hasWindow(indicator.query) ? enclosed(query) : meanOf(query, window)
+    return indicator.kind === 'success' ? `1 - ${share}` : share
   }
-  const queries = [plain.query, plain.total]
+  const queries = [indicator.query, indicator.total]
   // Both sums need the same steps, or their ratio would be that of two intervals.
   const [part, total] = queries.map(one =>
     queries.every(isSum)
-      ? eventsOf(one, window, plain.isCounter)
-      : `sum_over_time(${enclosed(one.trim())}[${promDurationOf(window)}:])`,
+      ? eventsOf(one, window, indicator.isCounter)
+      : `sum_over_time(${enclosed(filled(one, window))}[${promDurationOf(window)}:])`,
   )
   // A counter often exists only after its first event, and arithmetic with an empty result is empty. So an alert would
   // end when no request succeeds after a restart, and a mean would skip the slices without errors. Unlike `vector(0)`,
   // this zero has the labels of the total.
   const partOrZero = `(\n  ${part}\n  or\n  0 * ${total}\n)`
-  if (plain.kind === 'good') return `1 - ${partOrZero}\n/\n${total}`
-  return `${isSlice ? partOrZero : part}\n/\n${total}`
+  const divisor = isSlice ? `(${total} > 0)` : total
+  if (indicator.kind === 'good') return `1 - ${partOrZero}\n/\n${divisor}`
+  return `${isSlice ? partOrZero : part}\n/\n${divisor}`
 }
 
 const allOf = (node: Syntax, name: string): Syntax[] =>
@@ -89,17 +114,16 @@ function isLinear(node: Syntax): boolean {
  * Whether a query adds its series up, so that its events in a window are those of its series. A filter, a count or a
  * maximum must see each moment instead. A query with `{{.window}}` counts by itself.
  */
-export const isSum = (query: string): boolean => withWindow(query, 1e6) !== query.trim() || isLinear(syntaxOf(query))
+export const isSum = (query: string): boolean => hasWindow(query) || isLinear(syntaxOf(query))
 
 /** Whether a query has a value at each moment, and no range of its own. */
 export const isInstant = (query: string): boolean =>
-  withWindow(query, 1e6) === query.trim() &&
-  ['MatrixSelector', 'SubqueryExpr'].every(name => allOf(syntaxOf(query), name).length === 0)
+  !hasWindow(query) && ['MatrixSelector', 'SubqueryExpr'].every(name => allOf(syntaxOf(query), name).length === 0)
 
 /** A query that counts events, changed so that it counts those of the window. */
 function eventsOf(written: string, window: number, isCounter: boolean): string {
-  const query = withWindow(written, window)
-  if (query !== written.trim()) return enclosed(query)
+  const query = filled(written, window)
+  if (hasWindow(written)) return enclosed(query)
   const range = promDurationOf(window)
   const syntax = syntaxOf(query)
   const counted = ({ text }: Syntax): string => `${isCounter ? 'rate' : 'sum_over_time'}(${text}[${range}])`
@@ -109,6 +133,5 @@ function eventsOf(written: string, window: number, isCounter: boolean): string {
     ranges.length === 0
       ? allOf(syntax, 'VectorSelector').map(node => ({ ...node, text: counted(node) }))
       : [...ranges, ...allOf(syntax, 'Irate').map(node => ({ ...node, text: 'rate' }))]
-  const lastFirst = changes.sort((a, b) => b.from - a.from)
-  return enclosed(lastFirst.reduce((all, { from, to, text }) => all.slice(0, from) + text + all.slice(to), query))
+  return enclosed(withReplaced(query, changes))
 }

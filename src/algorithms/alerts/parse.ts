@@ -19,6 +19,18 @@ export type ParsedPromql =
 /** Functions that some version of Prometheus has. */
 const NOT_IN_GRAMMAR = ['holt_winters', 'min_of', 'max_of']
 
+/** Why Prometheus 3 would not take a query as the series in a rule; null if it would, as far as the query can be read. */
+export function errorOfSeriesQuery(text: string): string | null {
+  try {
+    const syntax = syntaxOf(text)
+    expectType(read(syntax), syntax, 'a rule', 'instant vector')
+  } catch (error) {
+    if (error instanceof InvalidPromql) return error.message
+    if (!(error instanceof Unsupported)) throw error
+  }
+  return null
+}
+
 /** Reads the expression of a rule, and checks its types. */
 export function parsePromql(text: string): ParsedPromql {
   try {

@@ -63,6 +63,12 @@ function mistakeAt(source: string, from: number, to: number): InvalidPromql {
 export const childOf = (node: Syntax | undefined, ...names: string[]): Syntax | undefined =>
   node?.children.find(({ name }) => names.includes(name))
 
+/** The source with the text of each of these nodes in place of its span. The spans must not overlap. */
+export const withReplaced = (source: string, nodes: readonly Syntax[]): string =>
+  nodes
+    .toSorted((a, b) => b.from - a.from)
+    .reduce((all, { from, to, text }) => all.slice(0, from) + text + all.slice(to), source)
+
 const ESCAPES: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }
 
 /** The value of a string, with the escapes of Go. */

@@ -1,4 +1,5 @@
 import {
+  errorOfSeriesQuery,
   errorRatioOf,
   type Indicator,
   isInstant,
@@ -25,6 +26,8 @@ const OPERATORS = new Map(Object.entries({ lt: '<', lte: '<=', gt: '>', gte: '>=
 
 const INSTEAD = 'write PromQL here, or name your counters with --total and --failed'
 
+const ONLY_COUNTERS = 'it must be a counter, or a query with `[{{.window}}]` in place of its range'
+
 const ONLY_SUMS = 'it must be a sum of counters, or a query with `[{{.window}}]` in place of its range'
 
 /** Names become values of labels, in which Prometheus would expand templates. */
@@ -36,14 +39,16 @@ export function errorOfQuery(query: string, countsEvents: boolean, mayFilter = f
   if (escapeControls(line) !== line) return 'it has a control character'
   const filled = withWindow(query, HOUR)
   const parsed = parsePromql(filled)
-  if (parsed.kind === 'invalid') return parsed.reason
-  if (!countsEvents || filled !== query.trim()) return null
+  const needsRange = countsEvents && filled === query.trim()
+  if (needsRange && parsed.kind === 'number') return ONLY_COUNTERS
+  const error = errorOfSeriesQuery(filled)
+  if (error !== null || !needsRange) return error
   if (!isSum(query)) return mayFilter ? null : ONLY_SUMS
   const takesWindow =
-    parsed.kind !== 'unsupported' &&
+    parsed.kind !== 'invalid' &&
     selectorsOf(parsed).length > 0 &&
     parsePromql(errorRatioOf({ kind: 'bad', query, total: query, isCounter: true }, HOUR)).kind !== 'invalid'
-  return takesWindow ? null : 'it must be a counter, or a query with `[{{.window}}]` in place of its range'
+  return takesWindow ? null : ONLY_COUNTERS
 }
 
 /** Returns null after an error. */

@@ -95,6 +95,13 @@ describe('nines calc alert --format prometheus', () => {
     ])
   })
 
+  it('writes names with dots as every Prometheus 3 reads them, and a scenario takes them', async () => {
+    const flags = '--total sum(http.all)by(http.route) --failed sum(http.all{http.code="500"})by(http.route)'
+    const { out: text } = await alert(`99.9% --format prometheus ${flags}`)
+    expect(text).toContain('sum(rate({__name__="http.all","http.code"="500"}[5m]))by("http.route")')
+    expect(loadScenario(PAGED, 'shop.yaml', { readFile: file => ({ file, text }) }).problems).toEqual([])
+  })
+
   // From 600s on, a quarter of the requests fail.
   const bad = t => Math.max(0, t - 600)
   const data = [
@@ -147,6 +154,12 @@ describe('nines calc alert with an OpenSLO file', () => {
     expect((await alert('slo.yaml', v1({ window: '1M' }))).out).toMatch(/^SLO +shop\ntarget +99% .* over 30d\n/)
   })
 
+  it('pages first for what burns fastest', async () => {
+    const firstPage = async burn => JSON.parse((await alert(`99.9% --burn ${burn} --format json`)).out).firstPage
+    // A total outage takes 14.4 thousandths of an hour. At ten times, only the window of six hours sees it.
+    expect(await Promise.all([1000, 10, 5].map(firstPage))).toEqual([51.84e6, 3.6 * 3600e6, null])
+  })
+
   it.each([
     ['slo.yaml', v1({ window: '1m' }), /minutes, but may be meant as months.*`1M`/s],
     ['slo.yaml', v1({ objective: 'target: 99.9' }), /a share such as 0.999/],
@@ -160,6 +173,8 @@ describe('nines calc alert with an OpenSLO file', () => {
     ['99% --format prometheus --total t', '', /either --failed or --good/],
     ['99% --format prometheus --total t --failed f{', '', /ends too early/],
     ['99% --format prometheus --total 1000 --failed 5', '', /must be a counter/],
+    ['99% --format prometheus --total t --good scalar(rate(g[{{.window}}]))', '', /not a scalar/],
+    ['99% --format prometheus --total t --good holt_winters(g[5m],0.1,0.1)', '', /no such function/],
     ['99% --format prometheus --errors 5%', '', /--errors cannot be combined/],
     ['99% --total t --failed f', '', /needs --format prometheus/],
     ['99% --format prom', '', /text, json, markdown, prometheus/],

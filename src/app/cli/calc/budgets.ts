@@ -1,13 +1,14 @@
 import { HOUR } from '../../../base/units/index.js'
 import { type Answer, alertAnswer, budgetAnswer } from '../../../results/report/index.js'
 import {
+  type BurnAlert,
   burnAlerts,
   detectionTime,
   exhaustion,
   failuresToFire,
-  firstAlert,
   resetTime,
   standing,
+  timesAtRate,
 } from '../../../solve/calculator/budgets/index.js'
 import { usageError } from '../failure.js'
 import type { CliIo } from '../io.js'
@@ -99,21 +100,18 @@ export function alertsFor(allowed: number, window: number, options: AlertOptions
   const burn = burnAsked(allowed, options, io)
   const requests =
     options.requests === undefined ? null : readRate({ before: ' alert --requests', text: options.requests }, io)
-  const alerts = burnAlerts(window)
-  return alertAnswer({
-    allowed,
-    window,
-    burn,
-    requests,
-    page: burn === null ? null : (firstAlert(alerts, 'page', burn)?.after ?? Infinity),
-    alerts: alerts.map(alert => ({
-      ...alert,
-      total: detectionTime(alert, 1 / allowed),
-      fires: detectionTime(alert, burn ?? 0),
-      resets: resetTime(alert, burn ?? 0),
-      failures: failuresToFire(alert, allowed, requests ?? 0),
-    })),
-  })
+  const timesOf = (alert: BurnAlert, rate: number): ReturnType<typeof timesAtRate> =>
+    requests === null
+      ? { fires: detectionTime(alert, rate), resets: resetTime(alert, rate) }
+      : timesAtRate(alert, allowed, rate * allowed, requests)
+  const alerts = burnAlerts(window).map(alert => ({
+    ...alert,
+    ...timesOf(alert, burn ?? 0),
+    total: timesOf(alert, 1 / allowed).fires,
+    failures: failuresToFire(alert, allowed, requests ?? 0),
+  }))
+  const pages = alerts.filter(({ severity }) => severity === 'page').map(({ fires }) => fires)
+  return alertAnswer({ allowed, window, burn, requests, page: burn === null ? null : Math.min(...pages), alerts })
 }
 
 /** The burn rate of an incident. */

@@ -40,6 +40,9 @@ const USUAL_SERIES: Indicator = {
   isCounter: true,
 }
 
+const OF_SLICES =
+  'The budget counts time slices, so "errors" is the share of bad slices. A slice is judged at its end, so alerts come up to two slices later.'
+
 /** The output of `nines calc alert` for an OpenSLO file, or as rules of Prometheus. */
 export async function calcSloAlerts(target: string, options: SloAlertOptions, io: Environment): Promise<string> {
   const { format, isFile, slo } = options
@@ -101,7 +104,7 @@ function renderAll(
       notes: [
         ...answer.notes,
         ...(isCalendar ? ['The window follows the calendar. The alerts take a rolling one of this length.'] : []),
-        ...(isSliced ? ['The budget counts time slices, so "errors" is the share of bad slices.'] : []),
+        ...(isSliced ? [OF_SLICES] : []),
       ],
       document: { name, ...answer.document },
     }

@@ -65,21 +65,6 @@ export function resetTime({ short, burn: threshold }: BurnAlert, burn: number): 
   return burn <= threshold ? 0 : short * (1 - threshold / burn)
 }
 
-/** The first alert of a severity that fires for a steady burn, with its time in microseconds; null if none fires. */
-export function firstAlert(
-  alerts: readonly BurnAlert[],
-  severity: BurnAlert['severity'],
-  burn: number,
-): { readonly alert: BurnAlert; readonly after: number } | null {
-  let first: { readonly alert: BurnAlert; readonly after: number } | null = null
-  for (const alert of alerts) {
-    if (alert.severity !== severity) continue
-    const after = detectionTime(alert, burn)
-    if (after < (first?.after ?? Infinity)) first = { alert, after }
-  }
-  return first
-}
-
 /**
  * The number of failed requests within the long window that an alert tolerates. Below one, a single failure fires it.
  *
@@ -88,4 +73,30 @@ export function firstAlert(
  */
 export function failuresToFire({ long, burn }: BurnAlert, allowed: number, requests: number): number {
   return burn * allowed * requests * (long / 1e6)
+}
+
+/**
+ * `detectionTime` and `resetTime` for whole requests, which come at even intervals. Both are the longest times, because
+ * an incident may begin right after a request and end with one. They tend to the times of a steady burn as the rate grows.
+ *
+ * @param failing the share of requests that fail in the incident
+ * @param requests per second, above zero
+ */
+export function timesAtRate(
+  { long, short, burn }: BurnAlert,
+  allowed: number,
+  failing: number,
+  requests: number,
+): { readonly fires: number; readonly resets: number } {
+  // Twelve digits, as in the rules, keep a product such as 0.06 × 50 from falling just below 3.
+  const exact = (value: number): number => Number(value.toPrecision(12))
+  // A window has most requests right after one of them.
+  const tolerated = (window: number): number =>
+    Math.floor(exact(burn * allowed * Math.ceil(exact((requests * window) / SECOND))))
+  const betweenFailures = SECOND / (requests * failing)
+  if (failing === 0 || exact(tolerated(long) * betweenFailures) >= long) return { fires: Infinity, resets: 0 }
+  return {
+    fires: (tolerated(long) + 1) * betweenFailures,
+    resets: Math.max(0, short - tolerated(short) * betweenFailures),
+  }
 }

@@ -4,8 +4,8 @@ export {
   burnAlerts,
   detectionTime,
   failuresToFire,
-  firstAlert,
   resetTime,
+  timesAtRate,
 } from './alerts.js'
 export { type CreditTiers, creditFor } from './credits.js'
 export { allowedUnavailability, type Budget, downtimeBudgets, lengthFrom } from './error-budget.js'

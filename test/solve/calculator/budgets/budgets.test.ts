@@ -7,9 +7,9 @@ import {
   detectionTime,
   exhaustion,
   failuresToFire,
-  firstAlert,
   resetTime,
   standing,
+  timesAtRate,
 } from '../../../../src/solve/calculator/budgets/index.js'
 
 // Quoted: Beyer and others, The Site Reliability Workbook (O'Reilly 2018), chapter 5, "Alerting on SLOs".
@@ -105,15 +105,16 @@ describe('alerts on several windows and burn rates', () => {
     expect(resetTime(alert, 20)).toBe(0)
   })
 
-  it('page first for what burns fastest', () => {
-    const alerts = burnAlerts(30 * DAY)
-    // A total outage at 99.9 %: 14.4 thousandths of an hour.
-    expect(firstAlert(alerts, 'page', 1000)?.after).toBeCloseTo(51.84 * SECOND, 0)
-    // At ten times only the six-hour window sees it: 6/10 of 6 hours.
-    expect(firstAlert(alerts, 'page', 10)?.after).toBeCloseTo(3.6 * HOUR, 0)
-    expect(firstAlert(alerts, 'page', 5)).toBeNull()
-    expect(firstAlert(alerts, 'ticket', 2)?.after).toBe(1.5 * DAY)
-    expect(firstAlert(alerts, 'ticket', 1)).toBeNull()
+  it('wait for whole requests, and tend to the times of a steady burn', () => {
+    const [fast, slow] = burnAlerts(30 * DAY)
+    // At 99% and three requests an hour, 1 of 3 is above 14.4%, and 2 of 18 are above 6%.
+    expect(timesAtRate(fast, 0.01, 1, 3 / 3600)).toEqual({ fires: 20 * MINUTE, resets: 5 * MINUTE })
+    expect(timesAtRate(slow, 0.01, 1, 3 / 3600).fires).toBe(40 * MINUTE)
+    // An hour never holds two failures that are an hour apart.
+    expect(timesAtRate(fast, 0.01, 0.1, 10 / 3600).fires).toBe(Infinity)
+    const { fires, resets } = timesAtRate(slow, 0.001, 0.01, 1e6)
+    expect(fires / detectionTime(slow, 10)).toBeCloseTo(1, 6)
+    expect(resets / resetTime(slow, 10)).toBeCloseTo(1, 6)
   })
 
   it('fire for a single failure where there are few requests', () => {
