@@ -5,6 +5,8 @@ const event = (process: number, type: string, f = 'write', value = '1'): string 
 
 const call = event(0, 'invoke')
 
+const timed = (process: number, time: number): string => event(process, 'invoke').replace('}', `, :time ${time}}`)
+
 /** Errors in histories of operations. */
 export const historyPages: readonly CodePage[] = [
   errorPage(
@@ -41,5 +43,12 @@ export const historyPages: readonly CodePage[] = [
     'Each model has a fixed set of operations, and some need values of a certain form. The message names another model if one fits the whole history. Without `--model`, the first model that fits is used.',
     event(0, 'invoke', 'cas'),
     event(0, 'invoke', 'cas', '[1 2]'),
+  ),
+  errorPage(
+    'H706',
+    'events that are out of order',
+    'The order of the file says which operations came before which. Here `index` or `time` steps back by over half of the history, as in logs of clients that were joined. In that order a stale read could pass, and a right one fail. Sort the events by their time.',
+    timed(0, 20) + timed(1, 10),
+    timed(1, 10) + timed(0, 20),
   ),
 ]

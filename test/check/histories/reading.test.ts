@@ -126,6 +126,10 @@ describe('broken histories', () => {
     [edn.replace(':value @', ':result 1'), /:4:1: .*no `value`/],
     [serial('write|1|2'), /:2:1: .*its call has `1`/],
     [serial('read|[1 nil]|[2 3]'), /:2:1: error\[H704\]/],
+    [
+      [50, 10].map((time, i) => `{:process ${i}, :type :invoke, :f :write, :value 1, :time ${time}}`).join('\n'),
+      /:2:1: error\[H706\]/,
+    ],
     [serial('read', 'transfer|1'), /:3:1: .*no model fits/],
     [serial('txn|[[:poll 1]]'), /not a transaction/],
     [log('12:00 '), /:1:1: .*unknown text/],

@@ -49,10 +49,8 @@ export function pair(events: Iterable<Event>): Paired {
     }
   }
   if (exchanges.length === 0) throw new HistoryError('H702', 0, say`the file has no operations`, EXAMPLE)
-  const notes = [
-    ...(strays > 0 ? [`Events of type info without a call were skipped: ${strays}.`] : []),
-    ...(isUnsorted(exchanges) ? ['Events are not sorted by index or time. The order in the file was used.'] : []),
-  ]
+  requireOrder(exchanges)
+  const notes = strays > 0 ? [`Events of type info without a call were skipped: ${strays}.`] : []
   return { exchanges, faults, notes }
 }
 
@@ -85,15 +83,18 @@ export function mismatch(call: Event, reply: Event, called: string, returned: st
 }
 
 /** Recorded times are often slightly out of order. A step back by half of the history shows joined logs of clients. */
-function isUnsorted(exchanges: readonly Exchange[]): boolean {
+function requireOrder(exchanges: readonly Exchange[]): void {
   let low = Infinity
   let high = -Infinity
-  let back = 0
+  let back = { by: 0, at: 0 }
   for (const { call } of exchanges) {
-    if (call.stamp === null) return false
+    if (call.stamp === null) return
     low = Math.min(low, call.stamp)
     high = Math.max(high, call.stamp)
-    back = Math.max(back, high - call.stamp)
+    if (high - call.stamp > back.by) back = { by: high - call.stamp, at: call.at }
   }
-  return back > (high - low) / 2
+  if (back.by <= (high - low) / 2) return
+  const help =
+    'sort the events of all clients by their time; if the order of the file is right, leave out `index` and `time`'
+  throw new HistoryError('H706', back.at, say`by its index or time, this call is long before earlier lines`, help)
 }
