@@ -1,7 +1,7 @@
 import { formatRounded, grouped, HOUR, printRatio } from '../../../base/units/index.js'
 import type { MtbfEstimate } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { asOnDataSheets } from '../format/duration-text.js'
+import { asOnDataSheets, nearestMean } from '../format/duration-text.js'
 import type { Answer } from './answer.js'
 import { calculatedText } from './numbers.js'
 
@@ -24,13 +24,13 @@ export function failureCountAnswer(mtbf: MtbfEstimate, mttr: number | null): Ans
   if (estimate === null) notes.push('Without a failure, the MTBF has no estimate and no upper bound.')
   const yaml = [
     estimate === null
-      ? `mtbf: ${asOnDataSheets(atLeast)}  # the lower bound`
-      : `mtbf: ${asOnDataSheets(estimate.value)}`,
+      ? `mtbf: ${asOnDataSheets(nearestMean(atLeast))}  # the lower bound`
+      : `mtbf: ${asOnDataSheets(nearestMean(estimate.value))}`,
   ]
   if (mttr !== null) {
     facts.push({ label: 'availability', value: availabilityText(mtbf, mttr) })
     notes.push('The MTTR is taken as exact.')
-    yaml.push(`mttr: ${asOnDataSheets(mttr)}`)
+    yaml.push(`mttr: ${asOnDataSheets(nearestMean(mttr))}`)
   }
   const availabilityAt = (meanUp: number | undefined): number | null =>
     mttr === null || meanUp === undefined ? null : meanUp / (meanUp + mttr)

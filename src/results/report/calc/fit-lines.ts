@@ -4,7 +4,7 @@ import { coefficientOfVariation, mean, quantile } from '../../../base/distributi
 import type { SampleKind } from '../../../base/incidents/index.js'
 import type { FittedDistribution, FittedSample } from '../../../base/statistics/fit/index.js'
 import { formatRounded, YEAR } from '../../../base/units/index.js'
-import { asSetting } from '../format/duration-text.js'
+import { asSetting, nearestMean } from '../format/duration-text.js'
 import { threeDigits } from '../format/numbers.js'
 import { plainNumber } from './numbers.js'
 
@@ -44,23 +44,25 @@ export const observedMean = ({ total, ended, zeros }: FittedSample): number => t
 const censoredShare = ({ ended, censored }: FittedSample): number => censored / (ended + censored)
 const hasMostlyEnded = (sample: FittedSample): boolean => 1 - censoredShare(sample) >= MOSTLY_ENDED
 
+const timeText = (us: number, digits = 4): string => asSetting(nearestMean(us), digits)
+
 export function printDistribution(distribution: BestFit): string {
-  if (distribution.kind === 'exponential') return `{ exponential: ${asSetting(distribution.mean, 4)} }`
+  if (distribution.kind === 'exponential') return `{ exponential: ${timeText(distribution.mean)} }`
   if (distribution.kind === 'weibull')
-    return `{ weibull: { shape: ${plainNumber(distribution.shape)}, scale: ${asSetting(distribution.scale, 4)} } }`
-  const [median, p99] = [0.5, 0.99].map(p => quantile(distribution, p))
+    return `{ weibull: { shape: ${plainNumber(distribution.shape)}, scale: ${timeText(distribution.scale)} } }`
   // Four digits would lose a small spread.
   const digits = distribution.sigma < 0.05 ? 6 : 4
-  return `{ lognormal: { median: ${asSetting(median, digits)}, p99: ${asSetting(p99, digits)} } }`
+  const [median, p99] = [0.5, 0.99].map(p => timeText(quantile(distribution, p), digits))
+  return median === p99 ? `{ constant: ${median} }` : `{ lognormal: { median: ${median}, p99: ${p99} } }`
 }
 
 function printWithMean(distribution: BestFit, average: number): string {
   if (distribution.kind === 'exponential') return printDistribution({ ...distribution, mean: average })
+  const variation = coefficientOfVariation(distribution)
+  if (distribution.kind === 'lognormal' && variation === 0) return `{ constant: ${timeText(average)} }`
   const shape =
-    distribution.kind === 'weibull'
-      ? `shape: ${plainNumber(distribution.shape)}`
-      : `cv: ${plainNumber(coefficientOfVariation(distribution))}`
-  return `{ ${distribution.kind}: { mean: ${asSetting(average, 4)}, ${shape} } }`
+    distribution.kind === 'weibull' ? `shape: ${plainNumber(distribution.shape)}` : `cv: ${plainNumber(variation)}`
+  return `{ ${distribution.kind}: { mean: ${timeText(average)}, ${shape} } }`
 }
 
 /** @param record null for a table of times. The sample must have a fit. */
@@ -98,7 +100,7 @@ export function pastedLines(sample: SampleWithKind, record: FittedRecord | null)
     hasMostlyEnded(sample) &&
     coefficientOfVariation(distribution) > widest
   ) {
-    return instead(`{ lognormal: { mean: ${asSetting(observed, 4)}, cv: ${plainNumber(widest)} } }`, [
+    return instead(`{ lognormal: { mean: ${timeText(observed)}, cv: ${plainNumber(widest)} } }`, [
       `The fit of the repair time varies more than ${sample.ended} times can, so the line to paste has a shorter tail.`,
     ])
   }

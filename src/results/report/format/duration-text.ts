@@ -6,6 +6,7 @@ import {
   formatRounded,
   grouped,
   HOUR,
+  LONGEST_MEAN,
   LONGEST_SHOWN,
   MILLISECOND,
   MINUTE,
@@ -101,6 +102,9 @@ export function asSetting(us: number, digits = 3): string {
   if (us === Infinity) return 'forever'
   return joinedAmount(amountAndUnit(us, digits, 2 * YEAR)).replace('e+', 'e')
 }
+
+/** The nearest time that a scenario takes as a mean: whole microseconds, above zero and up to a billion years. */
+export const nearestMean = (us: number): number => Math.min(LONGEST_MEAN, Math.max(1, Math.round(us)))
 
 const joinedAmount = ([amount, name]: readonly [number, string]): string => `${amount}${name === 'min' ? 'm' : name}`
 
