@@ -60,6 +60,12 @@ export interface RecordedMonth extends RecordedDowntime, TimeSpan {
 export interface IncidentHistory extends RecordedDowntime, TimeSpan {
   /** From the first to the last time in the file; null if it has no rows. */
   readonly recorded: TimeSpan | null
+  /** The last time that the file shows to have passed. */
+  readonly lastTime: number
+  /** Whether the period ends at that time, because an incident is still open and no end was given. */
+  readonly endsOpen: boolean
+  /** The time that counts after it, and may not have passed yet. Zero if the end of the period was given. */
+  readonly afterLastTime: number
   /** The number of incidents outside the period. */
   readonly outside: number
   /** The time of the period within the service hours; all of it if there are none. */

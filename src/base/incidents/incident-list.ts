@@ -64,7 +64,10 @@ export interface IncidentList {
   /** From the first to the last record of a log; null for a list of incidents. */
   readonly recorded: TimeSpan | null
   /** From the first to the last start of all rows, if some are not incidents: filters left them out, or they have no length. */
-  readonly unfiltered?: TimeSpan
+  readonly unfiltered?: TimeSpan & {
+    /** The last of those starts that cannot be an announcement. */
+    readonly lastPast: number
+  }
   /** Empty for a list of incidents. */
   readonly series: readonly Series[]
   readonly uses: readonly ColumnUse[]

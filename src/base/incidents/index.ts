@@ -13,6 +13,7 @@ export type {
   RowMatch,
   TimeSpan,
 } from './incident-list.js'
+export { lastTimeIn, MAINTENANCE } from './last-time.js'
 export type { LifeData, LifeDataOptions, SampleKind } from './life-data.js'
 export { namesParts } from './planned.js'
 export { type IncidentFile, MOST_INCIDENT_BYTES, readIncidentFiles, readIncidents } from './read-incidents.js'

@@ -8,6 +8,7 @@ import { columnsToChoose } from './first-rows.js'
 import type { Incident, IncidentList, IncidentOptions, ReadRows } from './incident-list.js'
 import { readIncidentRows } from './incident-rows.js'
 import { joinSources } from './joined-sources.js'
+import { mayLieAhead } from './last-time.js'
 import { withoutStatus } from './log-or-list.js'
 import { checkIncidentLengths } from './long-repairs.js'
 import { noteFilteredPlanned, plannedLinesOf } from './planned.js'
@@ -125,12 +126,18 @@ function startsOfAll(reading: Reading, { start }: Columns): Pick<Times, 'order'>
   if (start === null || table.rows.length === reading.table.rows.length) return {}
   const times = attempt(() => readTimes({ ...reading, table, notes: [] }, [start]))
   if ('code' in times) return {}
-  const starts = Float64Array.from(
-    times.values[0].filter((at): at is number => at !== null && !Number.isNaN(at)),
-  ).sort()
+  const isTime = (at: number | null): at is number => at !== null && !Number.isNaN(at)
+  const starts = Float64Array.from(times.values[0].filter(isTime)).sort()
+  const lastPast = times.values[0].reduce<number>(
+    (last, at, row) =>
+      isTime(at) && at > last && !reading.plannedLines.has(table.lines[row]) && !mayLieAhead(table.rows[row])
+        ? at
+        : last,
+    0,
+  )
   return {
     order: times.order,
-    unfiltered: starts.length === 0 ? undefined : { from: starts[0], to: starts[starts.length - 1] },
+    unfiltered: starts.length === 0 ? undefined : { from: starts[0], to: starts[starts.length - 1], lastPast },
   }
 }
 

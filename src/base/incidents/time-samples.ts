@@ -1,6 +1,7 @@
 /** The repair times and the up times in a list of incidents. */
 import type { FailureList } from './failure-records.js'
 import type { Incident, TimeSpan } from './incident-list.js'
+import { lastTimeIn } from './last-time.js'
 import type { LifeData, SampleKind } from './life-data.js'
 import { cellAt } from './reading.js'
 import { printMoment } from './time-zone.js'
@@ -32,10 +33,11 @@ export function timeSamplesOf(
     period.to ?? list.recorded?.to ?? incidents.reduce((most, one) => Math.max(most, time(one)), 0)
   const lastStart = latest(startOf)
   const lastEnd = latest(one => startOf(one) + (one.duration ?? 0))
+  const openUntil = period.to ?? lastTimeIn(list)
   const durations: Growing = { kind: lengths ?? 'repair-time', ended: [], censored: [] }
   for (const incident of incidents) {
     const length = incident.duration ?? Infinity
-    const left = lastEnd - startOf(incident)
+    const left = (incident.open ? openUntil : to) - startOf(incident)
     durations[incident.open || length > left ? 'censored' : 'ended'].push(Math.min(length, left))
   }
   const notes = [...list.notes]
@@ -43,7 +45,7 @@ export function timeSamplesOf(
   const uses: LifeData['uses'][number][] = [...list.uses]
   if (list.dated && list.hasLocalTimes) uses.push({ role: 'time zone', columns: [], as: list.zone.name })
   if (durations.censored.length > 0 && period.to === null && list.dated) {
-    const end = printMoment(lastEnd, list.zone)
+    const end = printMoment(openUntil, list.zone)
     notes.push(`Rows without an end count until ${end}, the last time in the file. \`--to\` changes that.`)
   }
   if (lengths === 'up-time') return { samples: [durations], uses, unused, notes }
@@ -54,9 +56,9 @@ export function timeSamplesOf(
       : [...Map.groupBy(incidents, ({ row }) => parts.map(at => cellAt(list.table, row, at)).join('\n')).values()].map(
           own => ({ incidents: own.sort((a, b) => startOf(a) - startOf(b)), known: [] }),
         )
-  const gaps = (kind: SampleKind, endOf: (incident: Incident) => number): Growing => {
+  const gaps = (kind: SampleKind, endOf: (incident: Incident) => number, last: number): Growing => {
     const sample: Growing = { kind, ended: [], censored: [] }
-    for (const part of all) addGaps(sample, part, endOf, lastStart)
+    for (const part of all) addGaps(sample, part, endOf, last)
     return sample
   }
   if (parts.length > 0) {
@@ -65,11 +67,14 @@ export function timeSamplesOf(
   } else if (all.length === 1 && list.kind === 'incidents') {
     notes.push('All rows count as failures of one part. If they are of several, name their column with `--by`.')
   }
-  const betweenStarts = gaps('between-starts', startOf)
+  const betweenStarts = gaps('between-starts', startOf, lastStart)
   if (lengths === null) return { samples: [betweenStarts], uses, unused, notes }
   // Without a time of day, the order of a start and the end before it is unknown.
   if (list.wholeDays) return { samples: [betweenStarts, durations], uses, unused, notes }
-  const upTimes = gaps('up-time', one => startOf(one) + (one.duration ?? Infinity))
+  // An open incident of a list has no end, even if it has a duration so far. In a log it ends where the state is unknown.
+  const endOf = (one: Incident): number =>
+    one.open && list.kind === 'incidents' ? Infinity : startOf(one) + (one.duration ?? 0)
+  const upTimes = gaps('up-time', endOf, lastEnd)
   return { samples: [upTimes, durations, betweenStarts], uses, unused, notes }
 }
 

@@ -1,6 +1,7 @@
 import { say, words } from '../diagnostics/index.js'
 import { namesOnlyRepairs } from './column-names.js'
 import type { Incident, IncidentList } from './incident-list.js'
+import { mayLieAhead } from './last-time.js'
 import { addNote, counted, type Reading, refuse } from './reading.js'
 
 const hasNoLength = ({ duration, open }: Incident): boolean => duration === 0 && !open
@@ -20,9 +21,13 @@ export function withoutZeroLengths(reading: Reading, list: IncidentList): Incide
   if (incidents.length === 0) requireDowntime(reading, list)
   addNote(reading, say`Left out: ${counted(zeros.length, 'row')} with a length of zero.`)
   let covered = list.unfiltered
-  for (const { start } of zeros) {
+  for (const { start, row } of zeros) {
     if (start === null) continue
-    covered = { from: Math.min(start, covered?.from ?? start), to: Math.max(start, covered?.to ?? start) }
+    covered = {
+      from: Math.min(start, covered?.from ?? start),
+      to: Math.max(start, covered?.to ?? start),
+      lastPast: Math.max(mayLieAhead(list.table.rows[row]) ? 0 : start, covered?.lastPast ?? 0),
+    }
   }
   return { ...list, incidents, unfiltered: covered }
 }

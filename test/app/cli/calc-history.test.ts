@@ -65,11 +65,37 @@ describe('nines calc history', () => {
     expect(minutes(await json(text, '--except', 'cause=b'))).toEqual({ '2025-02': 5 })
   })
 
-  it('counts an open incident to the end of the period, and not in the MTTR', async () => {
+  it('counts an open incident to the last time in the file or to `--to`, and not in the MTTR', async () => {
     const text = `${YEAR}2025-04-30 20:00,,power,major\n`
-    expect(await json(text)).toMatchObject({ open: 1, downtime: 350 * MINUTE, mttr: 30 * MINUTE })
-    expect((await json(text, '--to', '2025-04-30 21:00')).downtime).toBe(170 * MINUTE)
+    const answer = await json(text, '--target', '99%')
+    expect(answer).toMatchObject({ open: 1, downtime: 110 * MINUTE, mttr: 30 * MINUTE, to: '2025-04-30T20:00:00Z' })
+    expect(answer.budget.verdict).toBe('unknown')
+    const stated = await json(text, '--to', '2025-04-30 21:00', '--target', '99%')
+    expect(stated).toMatchObject({ downtime: 170 * MINUTE, budget: { verdict: 'pass' } })
     expect((await json(text, '--skip-open')).downtime).toBe(110 * MINUTE)
+  })
+
+  it.each(['--planned Type=maintenance', '--except Type=maintenance', '--only Type=outage', '--by Type'])(
+    'does not take announced maintenance as time that has passed, with %s',
+    async flags => {
+      const text = `Start,End,Type
+2025-01-02 09:00,,outage
+2025-01-02 10:00,2025-01-02 10:30,outage
+2025-06-01 02:00,2025-06-01 02:10,maintenance
+`
+      expect(await json(text, ...flags.split(' '))).toMatchObject({ downtime: 90 * MINUTE })
+      const closed = text.replace('09:00,,', '09:00,2025-01-02 09:05,')
+      expect((await json(closed, ...flags.split(' '), '--target', '99.9%')).budget.verdict).toBe('unknown')
+    },
+  )
+
+  it('meets no target by the rest of a month, which may not have passed, and names the option that decides', async () => {
+    const text = 'start,end\n2025-01-03 10:00,2025-01-03 10:20\n'
+    const { out } = await history(text, '--target', '99.9%')
+    expect(out).toContain('99.9%, inconclusive without --to')
+    expect(out.replaceAll('\n', ' ')).toContain('`--to 2025-02-01`')
+    expect((await history(text, '--target', '99.9%', '--to', '2025-02-01')).out).toContain('99.9%, met')
+    expect((await history(text, '--target', '99%')).out).toContain('99%, met')
   })
 
   it('follows the clocks of a zone: a night of 3 hours in March has 2, and October has 745', async () => {
@@ -107,7 +133,7 @@ describe('nines calc history', () => {
     const result = [series('a', '1001..1111'), series('b', '1100..11..')]
     const answer = await json(JSON.stringify({ status: 'success', data: { resultType: 'matrix', result } }))
     expect(answer).toMatchObject({ known: 8 * MINUTE, downtime: 3 * MINUTE, anySeriesUp: 7 / 8 })
-    expect(answer.meanOfSeries).toBeCloseTo((6 / 8 + 4 / 6) / 2, 14)
+    expect(answer.meanOfSeries).toBeCloseTo((6 + 4) / (8 + 6), 14)
   })
 
   it('prints YAML with which `solve` gives the recorded availability', async () => {

@@ -65,8 +65,8 @@ it.each([
 it.each([
   ['start,end / 20,25 / 10,20', 'up 0, repair 5 10, between 10'],
   ['start,end / 10,20 / 19,25 / 30,31', 'up 5, repair 10 6 1, between 9 11'],
-  ['host,start,end / a,10,15 / b,30,40', 'up 15+, repair 5 10, between 20+'],
-  ['cluster,host,start,end / x,a,10,15 / y,a,30,40', 'up 15+, repair 5 10, between 20+'],
+  ['host,start,end / a,10,15 / b,30,40', 'up 25+, repair 5 10, between 20+'],
+  ['cluster,host,start,end / x,a,10,15 / y,a,30,40', 'up 25+, repair 5 10, between 20+'],
   // A log is watched until its last row, which is 2 s after the last start.
   ['start,state / 10,down / 15,up / 22,unknown / 30,down / 32,up', 'up 7+, repair 5 2, between 12+ 2+'],
   ['start,state / 10,down / 15,unknown / 20,up / 30,down / 32,up', 'up, repair 2 5+, between 5+ 2+'],

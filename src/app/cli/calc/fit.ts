@@ -76,11 +76,7 @@ function summarizeRecord(
   period: Parameters<typeof historyOf>[1],
 ): FitFacts['record'] {
   if (lengths === 'up-time') return null
-  const whole = historyOf(list, period)
-  if ('code' in whole) return null
-  // A fit ends an open incident with the file, and not with its month.
-  const history =
-    whole.open > 0 && period.to === null ? historyOf(list, { ...period, to: whole.recorded?.to ?? null }) : whole
+  const history = historyOf(list, period)
   if ('code' in history) return null
   const { known, groups, incidents } = history
   const isLog = list.kind === 'states'

@@ -1,4 +1,5 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
+import type { Verdict } from '../../index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { forMarkdown, forTerminal } from '../format/escape.js'
 import { padEnd, wrap } from '../format/width.js'
@@ -23,7 +24,7 @@ export interface AnswerPage {
   /** The sentences that a reader came for. */
   readonly answer: string
   /** The verdict on the target; absent without one. */
-  readonly verdict?: 'pass' | 'fail'
+  readonly verdict?: Verdict
   readonly tiles?: readonly (AnswerTile | false)[]
   /** Whether the lines to paste are the answer, and so come first. */
   readonly isPasteFirst: boolean
@@ -39,7 +40,7 @@ export interface AnswerTile {
   readonly label: string
   readonly value: string
   readonly note: string | false
-  readonly verdict?: 'pass' | 'fail'
+  readonly verdict?: Verdict
 }
 
 export type AnswerChart = MonthsChart | YearsChart | CausesChart | FitChart

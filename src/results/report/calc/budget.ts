@@ -4,7 +4,8 @@ import { bothForms, spanText } from '../format/duration-text.js'
 import { grouped } from '../format/numbers.js'
 import { preciseShareText } from '../format/percent-text.js'
 import type { Answer } from './answer.js'
-import { availabilityFields, calculatedText, plainNumber, withNines } from './numbers.js'
+import { ninesText } from './facts.js'
+import { availabilityFields, besideLimit, calculatedText, plainNumber, withNines } from './numbers.js'
 
 /** The state of an error budget. Times are in microseconds, shares are parts of 1. */
 export interface BudgetFacts {
@@ -115,7 +116,7 @@ export interface AlertFacts {
   readonly burn: number | null
   /** Requests per second. */
   readonly requests: number | null
-  /** The time after which a single failed request pages; null if it does not. */
+  /** The time after which the given incident pages; null without one. */
   readonly page: number | null
 }
 
@@ -218,6 +219,7 @@ function alertNotes({ alerts, requests, allowed, burn }: AlertFacts): string[] {
           `The windows are shortened to fit the budget. That of ${formatDuration(alerts[0].short)} needs several samples within it.`,
         ]
       : []),
+    ...(requests === null ? [] : ['The times are the longest ones for requests that come at even intervals.']),
     ...(single ? ['A single failed request pages: there are too few requests for this target.'] : []),
   ]
 }
@@ -236,10 +238,14 @@ export interface CreditFacts {
 
 export function creditAnswer(facts: CreditFacts): Answer {
   const { name, unavailability, credit, window, tiers, monthMatters } = facts
+  const availability = tiers.reduce(
+    (text, { above }) => besideLimit(text, unavailability, above, unavailability > above),
+    calculatedText(unavailability),
+  )
   return {
     facts: [
       { label: 'agreement', value: name },
-      { label: 'availability', value: `${withNines(unavailability)} over ${formatDuration(window)}` },
+      { label: 'availability', value: `${availability}  (${ninesText(unavailability)}) over ${formatDuration(window)}` },
       { label: 'credit', value: credit === 0 ? 'none' : `${preciseShareText(credit)} of the bill` },
     ],
     tables: [
@@ -260,6 +266,7 @@ export function creditAnswer(facts: CreditFacts): Answer {
       form: 'credit',
       agreement: name,
       ...availabilityFields(unavailability),
+      text: availability,
       window,
       credit,
       tiers: tiers.map(tier => ({ unavailabilityAbove: tier.above, credit: tier.credit })),

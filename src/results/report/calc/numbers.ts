@@ -1,4 +1,5 @@
-import { nines } from '../../../base/units/index.js'
+import { formatAvailability, nines, printAvailability } from '../../../base/units/index.js'
+import { MOST_DECIMALS } from '../format/percent-text.js'
 import { availabilityText, ninesText } from './facts.js'
 
 /** Four digits, without an exponent where that is readable. */
@@ -9,6 +10,18 @@ export function plainNumber(x: number): string {
 /** A calculated availability, with four digits of its unavailability. */
 export function calculatedText(unavailability: number): string {
   return availabilityText({ unavailability, given: false })
+}
+
+/**
+ * The text of an availability, with more decimals if it would seem to be on the other side of a limit. An availability
+ * that equals the limit keeps it.
+ */
+export function besideLimit(text: string, unavailability: number, allowed: number, isMissed: boolean): string {
+  const limit = Number.parseFloat(printAvailability(allowed))
+  let shown = text
+  for (let decimals = 4; decimals < MOST_DECIMALS && Number.parseFloat(shown) < limit !== isMissed; decimals++)
+    shown = formatAvailability(unavailability, decimals)
+  return shown
 }
 
 /** `99.95%  (3.30 nines)` */

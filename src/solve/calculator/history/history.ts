@@ -1,5 +1,11 @@
 import { type Phrase, type Problem, problem, say, words } from '../../../base/diagnostics/index.js'
-import { type Incident, type IncidentList, printMoment, type TimeSpan } from '../../../base/incidents/index.js'
+import {
+  type Incident,
+  type IncidentList,
+  lastTimeIn,
+  printMoment,
+  type TimeSpan,
+} from '../../../base/incidents/index.js'
 import { byText, lowerBound, sum } from '../../../base/numerics/index.js'
 import { formatDuration, YEAR } from '../../../base/units/index.js'
 import type { IncidentHistory, RecordedGroup } from '../../../results/index.js'
@@ -55,7 +61,10 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   const recorded = list.recorded ?? extentOf(rows, starts, list.unfiltered)
   const whole = list.recorded ?? (recorded && widened(recorded, list))
   const from = asked.from ?? whole?.from
-  const to = asked.to ?? whole?.to
+  const lastTime = lastTimeIn(list, starts)
+  // Nothing shows how long an open incident has gone on since the last time in the file, so the period ends there.
+  const endsOpen = asked.to === null && hasLastingIncident(list)
+  const to = asked.to ?? (endsOpen ? lastTime : whole?.to)
   if (from === undefined || to === undefined) {
     return refusal(
       'S143',
@@ -88,7 +97,7 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   const months = monthsOf(period, list)
   const wholeMonths = { from: months[0].from, to: months[months.length - 1].to }
   const withinHours = hours.length === 0 ? [wholeMonths] : spansOfHours(hours, wholeMonths)
-  const inPeriod = countedIn(list, starts, period)
+  const inPeriod = countedIn(list, starts, period, endsOpen)
   const maintenance = maintenanceOf(list, plannedSpansOf(list, starts), inPeriod)
   const clock = serviceClockOf(without(withinHours, maintenance.ofWhole))
   const known = unionOf(covered.map(clock))
@@ -127,6 +136,9 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   return {
     ...period,
     recorded,
+    lastTime,
+    endsOpen,
+    afterLastTime: asked.to === null ? coverOf(known, [clock(clipped({ from: lastTime, to }, period))])[0] : 0,
     known: lengthOf(known),
     downtime,
     incidents: counted.length,
@@ -195,23 +207,33 @@ function extentOf(rows: readonly Incident[], starts: readonly number[], unfilter
 const widened = ({ from, to }: TimeSpan, list: IncidentList): TimeSpan =>
   list.dated ? { from: monthAt(from, list).from, to: monthAt(to - 1, list).to } : { from: 0, to }
 
-/** An open incident lasts to the end of the period, or in a log until its state is unknown. */
-function countedIn(list: IncidentList, starts: readonly number[], period: TimeSpan): Counted[] {
+/** Whether an open incident of a log goes on, and does not pass into an unknown state. */
+function isLasting({ known }: IncidentList['series'][number], { open, start }: Incident): boolean {
+  const last = known[known.length - 1]
+  return open && last.to === Infinity && (start as number) >= last.from
+}
+
+const hasLastingIncident = ({ kind, incidents, series }: IncidentList): boolean =>
+  kind === 'incidents'
+    ? incidents.some(({ open }) => open)
+    : series.some(one => one.incidents.some(incident => isLasting(one, incident)))
+
+/**
+ * An open incident lasts to the end of the period, or in a log until its state is unknown.
+ *
+ * @param endsOpen whether an open incident that begins at the end of the period belongs to it
+ */
+function countedIn(list: IncidentList, starts: readonly number[], period: TimeSpan, endsOpen: boolean): Counted[] {
   const counted: Counted[] = []
   const add = (incident: Incident, start: number, series: number, lasts: boolean) => {
     const end = lasts ? Infinity : start + (incident.duration ?? 0)
-    if (start >= period.to || (end <= period.from && start < period.from)) return
+    if ((start >= period.to && !(lasts && endsOpen)) || (end <= period.from && start < period.from)) return
     counted.push({ from: Math.max(start, period.from), to: Math.min(end, period.to), incident, start, series })
   }
   if (list.kind === 'incidents')
     for (const [i, incident] of list.incidents.entries()) add(incident, starts[i], -1, incident.open)
-  for (const [series, { incidents, known }] of list.series.entries()) {
-    const last = known[known.length - 1]
-    for (const incident of incidents) {
-      const start = incident.start as number
-      add(incident, start, series, incident.open && last.to === Infinity && start >= last.from)
-    }
-  }
+  for (const [i, series] of list.series.entries())
+    for (const incident of series.incidents) add(incident, incident.start as number, i, isLasting(series, incident))
   return counted
 }
 

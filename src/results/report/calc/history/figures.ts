@@ -1,4 +1,5 @@
 import { type IncidentList, printMoment, type TimeZone } from '../../../../base/incidents/index.js'
+import { sum } from '../../../../base/numerics/index.js'
 import {
   DAY,
   formatAvailability,
@@ -11,8 +12,10 @@ import {
   SECOND,
   WEEK,
 } from '../../../../base/units/index.js'
-import type { IncidentHistory, RecordedDowntime, RecordedMonth } from '../../../index.js'
+import type { IncidentHistory, RecordedDowntime, RecordedMonth, Verdict } from '../../../index.js'
 import { counted } from '../../format/numbers.js'
+import { decimalsFor } from '../../format/percent-text.js'
+import { besideLimit } from '../numbers.js'
 
 export interface HistoryFacts {
   readonly list: IncidentList
@@ -37,6 +40,12 @@ export const unavailabilityOf = ({ downtime, known }: Pick<RecordedDowntime, 'do
 /** Four decimals show seconds of a month. */
 export const percentOf = (unavailability: number): string => formatAvailability(unavailability, 4)
 
+/** The availability of a part of the record, with the decimals that keep it on its side of the target. */
+export function percentBeside(part: RecordedDowntime, allowed: number | null): string {
+  const text = percentOf(unavailabilityOf(part))
+  return allowed === null ? text : besideLimit(text, unavailabilityOf(part), allowed, budgetLeft(part, allowed) < 0)
+}
+
 /** `3 incidents, 1h 12m of downtime and 99.9444%`; null without an incident. */
 export function historySummary({ list, history }: HistoryFacts): string | null {
   if (list.incidents.length === 0) return null
@@ -44,7 +53,11 @@ export function historySummary({ list, history }: HistoryFacts): string | null {
   return `${counted(history.incidents, 'incident')}, ${formatRounded(history.downtime)} of downtime and ${availability}`
 }
 
-export const minutesOf = (us: number): string => String(Number((us / MINUTE).toFixed(2)))
+/** Two decimals, or one digit of a shorter time, so that an overspent budget keeps its sign. */
+export function minutesOf(us: number): string {
+  const minutes = us / MINUTE
+  return minutes === 0 ? '0' : minutes.toFixed(Math.max(2, decimalsFor(Math.abs(minutes), 1))).replace(/\.?0+$/, '')
+}
 
 /** `2h 59m (178.61 min)` */
 export const withMinutes = (us: number): string =>
@@ -55,8 +68,10 @@ export function momentText(time: number, { dated, zone }: IncidentList): string 
 }
 
 /** The error budget that is left; negative if it is overspent. */
-export const budgetLeft = ({ known, downtime }: RecordedDowntime, allowed: number): number =>
-  Math.round(known * allowed) - downtime
+export const budgetLeft = (
+  { known, downtime }: Pick<RecordedDowntime, 'downtime' | 'known'>,
+  allowed: number,
+): number => Math.round(known * allowed) - downtime
 
 /** The column by which incidents are grouped; null for a log, or if there is none. */
 export function groupColumnOf({ kind, labels, table }: IncidentList): string | null {
@@ -73,11 +88,12 @@ export function unusedIn(list: IncidentList): string[] {
 /** A list of incidents does not say when its export begins and ends. Without the period, its outer months may lack some. */
 export function mayBePartial(
   month: RecordedMonth,
-  { list, history: { recorded, months }, asked }: HistoryFacts,
+  { list, history: { recorded, months, endsOpen }, asked }: HistoryFacts,
 ): boolean {
   if (list.kind === 'states' || !list.dated || recorded === null) return false
   const isFirst = !asked.from && month === months[0] && recorded.from - month.from >= DAY
-  return isFirst || (!asked.to && month === months[months.length - 1] && month.to - recorded.to >= DAY)
+  const isAssumed = !asked.to && !endsOpen
+  return isFirst || (isAssumed && month === months[months.length - 1] && month.to - recorded.to >= DAY)
 }
 
 /** `1 of 3 months over the budget` */
@@ -87,8 +103,12 @@ export function monthsOverBudget({ months }: IncidentHistory, allowed: number): 
   return `${missed.length} of ${counted(measured.length, 'month')} over the budget`
 }
 
-export const meanOfSeries = ({ groups }: IncidentHistory): number =>
-  groups.reduce((sum, group) => sum + unavailabilityOf(group), 0) / groups.length
+/** All series of a log together. Each counts with the time in which it is known, so a pod of a minute has little weight. */
+export const allSeriesOf = ({ groups, summed, incidents }: IncidentHistory): RecordedDowntime => ({
+  known: sum(groups.map(({ known }) => known)),
+  downtime: summed,
+  incidents,
+})
 
 /** Mean up time and mean outage, which together give the availability; null without outages. */
 export function cycleOf({
@@ -107,23 +127,39 @@ function pasted(us: number): string {
   return `${Math.floor(rounded / DAY)}d${rounded % DAY === 0 ? '' : printDuration(rounded % DAY)}`
 }
 
-/** The keys of nodes that fail as recorded: one for each series of a log, otherwise one for the whole. */
+/**
+ * The keys of nodes that fail as recorded. A log has as many nodes as it has series at a time, on average, because pods
+ * and hosts replace each other. A list has one node for the whole.
+ */
 export function yamlOf({ list, history }: HistoryFacts): string[] {
   const isFleet = list.kind === 'states' && history.groups.length > 1
-  const known = isFleet ? history.groups.reduce((sum, group) => sum + group.known, 0) : history.known
-  const [downtime, outages] = isFleet ? [history.summed, history.incidents] : [history.downtime, history.outages]
+  const { known, downtime } = isFleet ? allSeriesOf(history) : history
+  const outages = isFleet ? history.incidents : history.outages
   if (downtime === 0 || downtime === known) return []
   const [mtbf, mttr] = [known - downtime, downtime].map(time => pasted(time / outages))
-  const count = isFleet ? [`count: ${history.groups.length}`] : []
-  const merged = !isFleet && outages < history.incidents ? '  # the mean outage, with overlapping incidents merged' : ''
+  const count = isFleet ? [`count: ${Math.round(known / history.known)}`] : []
+  const merged = !isFleet && history.summed > downtime ? '  # the mean outage, with overlapping incidents merged' : ''
   return [...count, `mtbf: ${mtbf}`, `mttr: ${mttr}${merged}`]
 }
 
 export const timeWithoutData = ({ withinHours, planned, known }: IncidentHistory): number =>
   withinHours - planned - known
 
-/** Whether the target was met. An outage may have stopped the checks, so time without data leaves a doubt. */
+/** Whether the budget holds only with time after the last one in the file, which may not have passed. */
+export const needsLaterTime = ({ known, downtime, afterLastTime }: IncidentHistory, allowed: number): boolean =>
+  budgetLeft({ known, downtime }, allowed) >= 0 && budgetLeft({ known: known - afterLastTime, downtime }, allowed) < 0
+
+/** A target passes only if it also holds with the time without data as downtime: an outage may have stopped the checks. */
+export function verdictOn(history: IncidentHistory, allowed: number): Verdict {
+  if (budgetLeft(history, allowed) < 0) return 'fail'
+  const gaps = timeWithoutData(history)
+  const atWorst = { known: history.known + gaps, downtime: history.downtime + gaps }
+  return history.endsOpen || needsLaterTime(history, allowed) || budgetLeft(atWorst, allowed) < 0 ? 'unknown' : 'pass'
+}
+
+/** The verdict in words. */
 export function targetOutcome(history: IncidentHistory, allowed: number): string {
   if (budgetLeft(history, allowed) < 0) return 'missed'
+  if (history.endsOpen || needsLaterTime(history, allowed)) return 'inconclusive without --to'
   return timeWithoutData(history) > 0 ? 'met in the time with data' : 'met'
 }

@@ -4,7 +4,7 @@ import type { DowntimeForecast, NoForecast, RecordedYear, Trend } from '../../..
 import type { Fact, Table } from '../../document/blocks.js'
 import { percent } from '../../format/percent-text.js'
 import type { AnswerTile, YearsChart } from '../answer.js'
-import { budgetLeft, type HistoryFacts, percentOf, unavailabilityOf } from './figures.js'
+import { budgetLeft, type HistoryFacts, percentBeside } from './figures.js'
 
 const WITHOUT_FORECAST: Readonly<Record<NoForecast, string>> = {
   'too-short': 'no forecast, because the record is shorter than six months',
@@ -81,7 +81,7 @@ export function yearsTable({ list, history, allowed }: HistoryFacts): Table {
       yearName(year, list.dated),
       ...(year.known === 0
         ? ['no data', '', '', '']
-        : [percentOf(unavailabilityOf(year)), grouped(year.incidents), formatRounded(year.downtime), remarks(year)]),
+        : [percentBeside(year, allowed), grouped(year.incidents), formatRounded(year.downtime), remarks(year)]),
     ]),
   }
 }

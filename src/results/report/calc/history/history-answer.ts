@@ -11,17 +11,17 @@ import { cut } from '../../format/width.js'
 import type { Answer } from '../answer.js'
 import { ninesText } from '../facts.js'
 import {
+  allSeriesOf,
   budgetLeft,
   cycleOf,
   groupColumnOf,
   type HistoryFacts,
   hasServiceTime,
   mayBePartial,
-  meanOfSeries,
   minutesOf,
   momentText,
   monthsOverBudget,
-  percentOf,
+  percentBeside,
   targetOutcome,
   timeWithoutData,
   unavailabilityOf,
@@ -56,8 +56,8 @@ export function historyAnswer(facts: HistoryFacts): Answer {
 }
 
 function availabilityFacts(facts: HistoryFacts): Fact[] {
-  const { list, history } = facts
-  const { from, to, known, downtime, summed, allDown, groups, openDowntime } = history
+  const { list, history, allowed } = facts
+  const { from, to, downtime, summed, allDown, groups, openDowntime } = history
   const unavailability = unavailabilityOf(history)
   const [begin, end] = [from, to].map(time => momentText(time, list).replace(/ 00:00$/, ''))
   const withoutData = timeWithoutData(history)
@@ -65,15 +65,18 @@ function availabilityFacts(facts: HistoryFacts): Fact[] {
   return [
     {
       label: 'availability',
-      value: `${percentOf(unavailability)}  (${ninesText(unavailability)})${several ? ` with all ${grouped(groups.length)} series up` : ''}`,
+      value: `${percentBeside(history, allowed)}  (${ninesText(unavailability)})${several ? ` with all ${grouped(groups.length)} series up` : ''}`,
     },
     ...(list.kind === 'incidents' && openDowntime > 0
-      ? [{ label: 'without open', value: percentOf((downtime - openDowntime) / known) }]
+      ? [{ label: 'without open', value: percentBeside({ ...history, downtime: downtime - openDowntime }, allowed) }]
       : []),
     ...(several
       ? [
-          { label: 'mean of series', value: percentOf(meanOfSeries(history)) },
-          { label: 'any series up', value: percentOf(allDown / known) },
+          {
+            label: 'mean of series',
+            value: `${percentBeside(allSeriesOf(history), allowed)}, weighted by their time with data`,
+          },
+          { label: 'any series up', value: percentBeside({ ...history, downtime: allDown }, allowed) },
         ]
       : []),
     {
@@ -174,7 +177,7 @@ function monthsTable(facts: HistoryFacts): Table {
     rows: history.months.map(month =>
       month.known === 0
         ? [month.name, hasServiceTime(facts) ? 'not counted' : 'no data', '', '', '', '']
-        : [month.name, percentOf(unavailabilityOf(month)), grouped(month.incidents), ...figures(month), mark(month)],
+        : [month.name, percentBeside(month, allowed), grouped(month.incidents), ...figures(month), mark(month)],
     ),
   }
 }
@@ -205,7 +208,7 @@ function groupsTable({ list, history, allowed }: HistoryFacts): Table {
     ],
     rows: shown.map(group => [
       group.name || '(empty)',
-      percentOf(unavailabilityOf(group)),
+      percentBeside(group, allowed),
       grouped(group.incidents),
       formatRounded(group.downtime),
       tenthsText(whole === 0 ? 0 : group.downtime / whole),

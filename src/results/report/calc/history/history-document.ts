@@ -1,17 +1,18 @@
 import { printMoment, UTC } from '../../../../base/incidents/index.js'
 import type { RecordedDowntime } from '../../../index.js'
 import type { Answer } from '../answer.js'
-import { availabilityFields } from '../numbers.js'
+import { availabilityFields, besideLimit } from '../numbers.js'
 import {
+  allSeriesOf,
   budgetLeft,
   cycleOf,
   groupColumnOf,
   type HistoryFacts,
   hasServiceTime,
   mayBePartial,
-  meanOfSeries,
   unavailabilityOf,
   unusedIn,
+  verdictOn,
   yamlOf,
 } from './figures.js'
 import { forecastIn } from './forecast.js'
@@ -27,11 +28,15 @@ export function historyDocument(facts: HistoryFacts, notes: readonly string[]): 
     downtime: part.downtime,
     incidents: part.incidents,
   })
+  const fields = availabilityFields(unavailabilityOf(history))
   const cycle = cycleOf(history)
   const forecast = forecastIn(facts)
   return {
     form: 'history',
-    ...availabilityFields(unavailabilityOf(history)),
+    ...fields,
+    ...(allowed !== null && {
+      text: besideLimit(fields.text, fields.unavailability, allowed, budgetLeft(history, allowed) < 0),
+    }),
     from: time(history.from),
     to: time(history.to),
     known,
@@ -57,12 +62,17 @@ export function historyDocument(facts: HistoryFacts, notes: readonly string[]): 
     longestRepair: repair?.longest ?? null,
     meanUp: cycle?.meanUp ?? null,
     meanOutage: cycle?.meanOutage ?? null,
-    meanOfSeries: allDown === null ? null : 1 - meanOfSeries(history),
+    meanOfSeries: allDown === null ? null : 1 - unavailabilityOf(allSeriesOf(history)),
     anySeriesUp: allDown === null ? null : 1 - allDown / known,
     budget:
       allowed === null
         ? null
-        : { target: 1 - allowed, allowed: Math.round(allowed * known), left: budgetLeft(history, allowed) },
+        : {
+            target: 1 - allowed,
+            allowed: Math.round(allowed * known),
+            left: budgetLeft(history, allowed),
+            verdict: verdictOn(history, allowed),
+          },
     forecast: forecast && {
       median: Math.round(forecast.median),
       low: Math.round(forecast.low),

@@ -5,15 +5,14 @@ import { counted, grouped } from '../../format/numbers.js'
 import { percent } from '../../format/percent-text.js'
 import { type AnswerPage, type AnswerTile, type CausesChart, type MonthsChart, withoutFolders } from '../answer.js'
 import {
-  budgetLeft,
   groupColumnOf,
   type HistoryFacts,
   hasServiceTime,
   momentText,
   monthsOverBudget,
-  percentOf,
+  percentBeside,
   targetOutcome,
-  unavailabilityOf,
+  verdictOn,
 } from './figures.js'
 import { forecastTile, yearsChart } from './forecast.js'
 
@@ -48,10 +47,8 @@ export function historyPage(facts: HistoryFacts, figures: readonly Fact[], table
   }
 }
 
-function verdictOf({ history, allowed }: HistoryFacts): AnswerPage['verdict'] {
-  if (allowed === null) return undefined
-  return budgetLeft(history, allowed) < 0 ? 'fail' : 'pass'
-}
+const verdictOf = ({ history, allowed }: HistoryFacts): AnswerPage['verdict'] =>
+  allowed === null ? undefined : verdictOn(history, allowed)
 
 const budgetOf = ({ history, allowed }: HistoryFacts): number | null => (allowed ? allowed * history.known : null)
 
@@ -63,7 +60,7 @@ function tilesOf(facts: HistoryFacts): (AnswerTile | false)[] {
   return [
     {
       label: 'Availability',
-      value: percentOf(unavailabilityOf(history)),
+      value: percentBeside(history, allowed),
       note: allowed !== null && `the SLO is ${printAvailability(allowed)}`,
       verdict: verdictOf(facts),
     },
@@ -86,7 +83,7 @@ function answerOf(facts: HistoryFacts): string {
   const { history, allowed } = facts
   const terms = [facts.hours.length > 0 && 'in the service hours', facts.hasPlanned && 'without planned maintenance']
   const scope = hasServiceTime(facts) ? ` ${terms.filter(Boolean).join(' and ')}` : ''
-  const availability = percentOf(unavailabilityOf(history))
+  const availability = percentBeside(history, allowed)
   const figure = `The availability${scope} was ${availability}, with ${formatRounded(history.downtime)} of downtime.`
   if (allowed === null) return figure
   const verdict = targetOutcome(history, allowed)

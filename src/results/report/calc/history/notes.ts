@@ -1,8 +1,8 @@
 import { listing, type Phrase, plain, say, words } from '../../../../base/diagnostics/index.js'
-import { optionFor, unusedNotes } from '../../../../base/incidents/index.js'
+import { MAINTENANCE, optionFor, unusedNotes } from '../../../../base/incidents/index.js'
 import { DAY, formatRounded } from '../../../../base/units/index.js'
 import { counted } from '../../format/numbers.js'
-import { groupColumnOf, type HistoryFacts, mayBePartial, momentText, unusedIn } from './figures.js'
+import { groupColumnOf, type HistoryFacts, mayBePartial, momentText, needsLaterTime, unusedIn } from './figures.js'
 
 /** What the figures assume, the most weighty first. */
 export function notesOf(facts: HistoryFacts): string[] {
@@ -12,6 +12,7 @@ export function notesOf(facts: HistoryFacts): string[] {
     history.downtime - (list.kind === 'states' ? 0 : history.openDowntime) > history.known / 2 &&
       say`More than half of the period counts as down. If that is not so, check ${'read as'}: states may be swapped, or rows may not be outages.`,
     openNote(facts),
+    laterTimeNote(facts),
     midnightNote(facts),
     maintenanceNote(facts),
     history.excluded.downtime > 0 &&
@@ -31,16 +32,25 @@ export function notesOf(facts: HistoryFacts): string[] {
   return [...own.filter(note => note !== false).map(plain), ...list.notes, ...unusedNotes(unusedIn(list))]
 }
 
-function openNote({ list, history: { open, openDowntime }, asked }: HistoryFacts): Phrase | false {
+function openNote({ list, history: { open, openDowntime, endsOpen } }: HistoryFacts): Phrase | false {
+  const remedy = list.kind === 'states' ? [] : say` ${'--skip-open'} leaves such rows out.`
+  if (endsOpen) {
+    return say`An incident is still open, so the period ends at the last time in the file, and the downtime since then is missing. Set ${'--to'} to the time of the export.${remedy}`
+  }
   if (open === 0) return false
   const until = list.kind === 'states' ? 'the end of the period or of the data' : 'the end of the period'
-  const remedy =
-    list.kind === 'states'
-      ? []
-      : asked.to
-        ? say` ${'--skip-open'} leaves such rows out.`
-        : say` Set ${'--to'} to the time of the export, or add ${'--skip-open'}.`
   return say`${words(`${counted(open, 'open incident')} ${open === 1 ? 'counts' : 'count'} to ${until}. That adds ${formatRounded(openDowntime)} of downtime, and nothing to the MTTR.`)}${remedy}`
+}
+
+function laterTimeNote({ list, history, allowed }: HistoryFacts): Phrase | false {
+  if (allowed === null || !needsLaterTime(history, allowed)) return false
+  const end = optionFor(
+    '--to',
+    momentText(history.to, list)
+      .replace(/ 00:00$/, '')
+      .replaceAll(' ', list.dated ? 'T' : ''),
+  )
+  return say`The budget holds only with time after the last incident, and the file does not show that this time has passed. If it has, add ${end}. Otherwise set ${'--to'} to the time of the export.`
 }
 
 const SEVERITIES = 6
@@ -72,8 +82,6 @@ function midnightNote({ list, history, hours }: HistoryFacts): Phrase | false {
   const starts = `Starts at 00:00: ${counted(atMidnight.length, 'incident')}.`
   return words(`${starts} If that stands for an unknown time of day, the downtime may be too low.`)
 }
-
-const MAINTENANCE = /^(?:(?:planned|scheduled)[ _-]?)?maintenance$|^(?:planned|scheduled)$/i
 
 /** Most contracts leave maintenance out, so a file that has some gets the option for it. */
 function maintenanceNote({ list, hasPlanned }: HistoryFacts): Phrase | false {
@@ -107,7 +115,7 @@ function periodNote(facts: HistoryFacts): Phrase | false {
   const [first, last] = [recorded.from, recorded.to].map(time => words(momentText(time, list)))
   if (list.kind === 'states') {
     const lasts = list.series.some(({ known }) => known.at(-1)?.to === Infinity)
-    if (lasts && !asked.to)
+    if (lasts && !asked.to && !history.endsOpen)
       return say`The period ends with the last line of the log. With ${'--to'}, the last state lasts until then.`
     return lasts && to > recorded.to && say`The log ends at ${last}. Its last state is assumed to last.`
   }
