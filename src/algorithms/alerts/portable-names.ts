@@ -14,8 +14,8 @@ export const withPortableNames = (query: string): string => withReplaced(query, 
 /** The nodes to replace, each with its new text. */
 function changesIn(node: Syntax): Syntax[] {
   if (node.name === 'LabelName' || node.name === 'QuotedLabelName') {
-    const label = node.name === 'LabelName' ? node.text : stringOf(node)
-    return [{ ...node, text: PLAIN_LABEL.test(label) ? label : JSON.stringify(label) }]
+    const name = node.name === 'LabelName' ? node.text : stringOf(node)
+    return [{ ...node, text: PLAIN_LABEL.test(name) ? name : JSON.stringify(name) }]
   }
   if (node.name === 'LabelMatchers') {
     // A string without an operator is the name of the metric.

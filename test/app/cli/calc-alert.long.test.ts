@@ -114,6 +114,12 @@ describe('nines calc alert --format prometheus', () => {
   ]
   const slices = { method: 'Timeslices', objective: 'target: 0.99, timeSliceTarget: 0.9, timeSliceWindow: 1m' }
 
+  it('writes rules for slices that a pager follows with one scrape in a slice', async () => {
+    const { out: text } = await alert('slo.yaml --format prometheus --total x --good y', v1(slices))
+    const paged = PAGED.replace('alerts.yaml', 'alerts.yaml, scrape_interval: 1m')
+    expect(loadScenario(paged, 'shop.yaml', { readFile: file => ({ file, text }) }).problems).toEqual([])
+  })
+
   it.each([
     ['flags', '99% --total total --good good', '', 900, 0.25],
     ['v1alpha', 'slo.yaml', V1_ALPHA, 900, 0.25],

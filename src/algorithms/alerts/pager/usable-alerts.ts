@@ -1,6 +1,7 @@
 /** Decides which alerts a pager can follow through years. Their results must rest while the service does. */
 import { DAY, formatDuration, grouped } from '../../../base/units/index.js'
 import { type BoundAlert, bindRules, type LeftOutRule } from '../bind-rules.js'
+import { ERROR_RATIO } from '../error-ratio.js'
 import { type PromExpression, type PromRule, type Selector, selectorsOf } from '../expression.js'
 import { matcherOf, NAME } from '../labels.js'
 import { LOOK_BACK } from '../series.js'
@@ -89,8 +90,13 @@ function obstacleOf(config: PagerConfig, alert: BoundAlert): string | null {
   for (const rule of rulesBehind(config.rules, alert.rule)) {
     if (rule.kind === 'record' && (rule.interval ?? config.evaluationInterval) > LOOK_BACK)
       return `it needs ${rule.name}, whose results are over 5m apart and go stale`
-    for (const [part, user] of partsOf(rule.expression)) {
-      const reason = obstacleOfPart(config, part, user)
+    const parts = partsOf(rule.expression)
+    // Where a slice holds too few scrapes, the rules of `nines calc alert` fall back on their longest range.
+    const fallback = rule.name.startsWith(ERROR_RATIO)
+      ? Math.max(...parts.map(([part]) => (part.kind === 'range' ? part.range : 0)))
+      : 0
+    for (const [part, user] of parts) {
+      const reason = obstacleOfPart(config, part, user, fallback)
       if (reason !== null) return reason
     }
   }
@@ -100,7 +106,12 @@ function obstacleOf(config: PagerConfig, alert: BoundAlert): string | null {
   return alert.instances.length === 0 ? 'its labels never match' : null
 }
 
-function obstacleOfPart({ series, scrapeInterval }: PagerConfig, part: PromExpression, user: string): string | null {
+function obstacleOfPart(
+  { series, scrapeInterval }: PagerConfig,
+  part: PromExpression,
+  user: string,
+  fallback: number,
+): string | null {
   const selector = part.kind === 'range' ? part.of : part
   if (selector.kind !== 'selector') return null
   if (selector.offset < 0) return 'it has a negative offset'
@@ -113,7 +124,7 @@ function obstacleOfPart({ series, scrapeInterval }: PagerConfig, part: PromExpre
   if (part.kind !== 'range') return null
   const window = `its window of ${formatDuration(part.range)}`
   const scrapes = part.range / scrapeInterval
-  if (scrapes < (OF_DIFFERENCES.includes(user) ? 2 : 1))
+  if (Math.max(part.range, fallback) / scrapeInterval < (OF_DIFFERENCES.includes(user) ? 2 : 1))
     return `${window} holds too few scrapes, which are ${formatDuration(scrapeInterval)} apart`
   const counts = ['count_over_time', 'sum_over_time', ...(isCounter ? ['changes'] : [])].includes(user)
   if (counts && !Number.isInteger(scrapes)) return `${window} holds a varying number of scrapes`

@@ -245,7 +245,10 @@ export function creditAnswer(facts: CreditFacts): Answer {
   return {
     facts: [
       { label: 'agreement', value: name },
-      { label: 'availability', value: `${availability}  (${ninesText(unavailability)}) over ${formatDuration(window)}` },
+      {
+        label: 'availability',
+        value: `${availability}  (${ninesText(unavailability)}) over ${formatDuration(window)}`,
+      },
       { label: 'credit', value: credit === 0 ? 'none' : `${preciseShareText(credit)} of the bill` },
     ],
     tables: [
