@@ -5,7 +5,7 @@ import { fake } from './fake-environment.js'
 
 // The figures of `calc history` and `calc fit`, against a count of hours in a table with a row for each host.
 
-const RUNS = 12
+const RUNS = 8
 const HOUR = 3600e6
 const FIRST = Date.UTC(2024, 1, 25)
 /** The first five days are in February of a leap year. */

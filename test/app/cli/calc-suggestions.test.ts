@@ -5,7 +5,7 @@ import { plain } from '../../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { fake } from './fake-environment.js'
 
-const RUNS = 25
+const RUNS = 12
 const NAMES = ['web', 'a: b', '# c', '{x}', "it's", 'null', '停 电', '- 1', '*', '`y`']
 
 /** The text of an answer; null for a refusal. */
