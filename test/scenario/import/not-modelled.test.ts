@@ -13,6 +13,7 @@ const affinity = (values: string) =>
   `affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [${values}] }] }] } } }`
 const apart =
   'affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname, labelSelector: {} }] } }'
+const annotated = (entry: string) => deployment().replace('{ name: web }', `{ name: web, annotations: { ${entry} } }`)
 const compose = (web: string, rest = '') => `services:\n  web: { image: a, ${web} }\n  other: { image: b }\n${rest}`
 const haproxy = (web: string, rest = '') => `${rest}\nbackend other\n server b b:1\nbackend web\n server a a:1\n ${web}`
 const nginx = (web: string) =>
@@ -43,6 +44,18 @@ it.each([
   ['a server', deployment('', 'volumes: [{ name: v, nfs: { server: a } }]')],
   ['`externalTrafficPolicy`', deployment() + other + service('externalTrafficPolicy: Local')],
   ['Ingress `it`', deployment() + other + object('Ingress', 'spec: { defaultBackend: { service: { name: web } } }')],
+  ['`downscaler/uptime` may stop', annotated('downscaler/uptime: "Mon-Fri 07:00-19:00 UTC"') + other],
+  ['`janitor/ttl` may stop', annotated('janitor/ttl: 7d')],
+  ['`example.com/awake` may stop', annotated('example.com/awake: "0 7 * * 1-5"')],
+  ['`kube-monkey/enabled` may stop', deployment().replace('app: web', 'app: web, kube-monkey/enabled: enabled')],
+  [
+    '`downscaler/downtime` may stop',
+    `${deployment()}---\nkind: Namespace\nmetadata: { name: it, annotations: { downscaler/downtime: always } }`,
+  ],
+  [
+    '`cnpg.io/hibernation` may stop',
+    postgres('').replace('name: web', 'name: web, annotations: { cnpg.io/hibernation: "on" }'),
+  ],
   ['kind PodChaos', deployment() + object('PodChaos')],
   ['kind CronJob', deployment() + object('CronJob', 'spec: { command: kubectl rollout restart }')],
   ['is not in the files', deployment('', '', 'args: [--addr=other]') + other.replace('spec:', 'spec:\n  replicas: 0')],
@@ -70,6 +83,10 @@ it.each([
     'resources: { limits: { cpu: 1 } }',
   ),
   deployment('', 'affinity: { podAffinity: {} }\n      hostNetwork: false') + object('Job'),
+  annotated('deployment.kubernetes.io/desired-replicas: "3", prometheus.io/scrape: "true", downscaler/exclude: "true"'),
+  annotated(
+    'cluster-autoscaler.kubernetes.io/safe-to-evict: "true", kubectl.kubernetes.io/restartedAt: "2026-01-02T03:04:05-07:00"',
+  ),
   claim('ReadWriteMany'),
   postgres('imageName: a'),
   compose('mem_limit: 1g', '  seed: { profiles: [seed] }'),

@@ -4,6 +4,7 @@ import { figures } from '../figures.js'
 import { type ImportedContainer, type System, vocabulary } from '../system.js'
 import { count, taken, type WrittenSetting } from '../values.js'
 import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
+import { listScalingAnnotations } from './annotations.js'
 import { MOST_REPLICAS } from './controllers.js'
 import { beside, type KubeObject } from './objects.js'
 import { resources } from './operator-kinds.js'
@@ -76,6 +77,7 @@ export function readOperated(system: System, objects: readonly KubeObject[], res
     })
   }
   if (sets.length === 0) return []
+  listScalingAnnotations(system, at(body, 'metadata'))
   // The file does not describe these, just as it does not describe bad releases. What it states about them is listed.
   system.note(body.place, `${kind} \`${name}\`: its operator, proxies, probes and updates are not modelled`)
   const parts = ['kafka', 'zookeeper', 'pxc'].flatMap(key => at(spec, key) ?? [])

@@ -1,6 +1,7 @@
 /** The objects that no workload has taken over. Those of an unknown kind may act on any workload. */
 import { mayShareNamespace, type System } from '../system.js'
 import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
+import { listScalingAnnotations } from './annotations.js'
 import type { KubeObject } from './objects.js'
 import { findInjections, INJECTED } from './serving.js'
 
@@ -42,9 +43,12 @@ function whyHarmless(object: KubeObject): string | null {
 
 export function listUnused(system: System, object: KubeObject): void {
   const { kind, name, namespace, body, spec } = object
-  for (const { place } of kind === 'Namespace' ? findInjections(at(body, 'metadata')) : []) {
+  if (kind === 'Namespace') {
     const inside = system.units.filter(unit => mayShareNamespace(unit.namespace, name))
-    system.concerning(inside, () => system.omit(place, INJECTED))
+    system.concerning(inside, () => {
+      for (const { place } of findInjections(at(body, 'metadata'))) system.omit(place, INJECTED)
+      listScalingAnnotations(system, at(body, 'metadata'))
+    })
   }
   if (HARMLESS_KINDS.test(kind)) return void system.ignored.add(kind)
   if (kind === 'Kustomization')

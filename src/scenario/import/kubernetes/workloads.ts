@@ -7,6 +7,7 @@ import { productOf } from '../products/clusters.js'
 import { type ImportedUnit, type System, vocabulary } from '../system.js'
 import { oneOf, takenIfSet, type ValueForm } from '../values.js'
 import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
+import { listScalingAnnotations } from './annotations.js'
 import { contentOf } from './calls.js'
 import { nodeCountOf } from './cluster.js'
 import { autoscalerOf, budgetOf, MOST_REPLICAS, replicasOf, strategyOf } from './controllers.js'
@@ -133,6 +134,7 @@ function readWorkload(
   const mayAttach = section !== 'stateful-sets' && !isDaemon && (size === 1 || !rules.settings.some(keepsApart))
   const access = readVolumes(system, workload, pod, volumes, mayAttach)
   for (const { place } of findInjections(at(template, 'metadata'))) system.omit(place, INJECTED)
+  for (const one of new Set([body, template, scaler?.body])) listScalingAnnotations(system, at(one, 'metadata'))
   const { containers, calls } = contentOf(workload, pod, beside(objects, workload, 'ConfigMap'))
   const strategy = strategyOf(system, workload)
   const settings: OutputEntry[] = [
