@@ -39,9 +39,9 @@ export const solvingPages: readonly CodePage[] = [
   ),
   notePage(
     'R424',
-    'remark',
+    'doubt',
     'a distribution without a finite mean',
-    'A Pareto distribution with a shape of 1 or less has no finite mean. A part with such a life has a long-run failure rate of zero, and counts as never failing. A repair with such a distribution takes a growing share of the time, and counts as never ending. If both lack a mean, no long-run answer exists, and the output says so for the service.',
+    'A Pareto distribution with a shape of 1 or less has no finite mean. A part with such a life has a long-run failure rate of zero, although it may fail often within any horizon. Formulas leave its failures out, so no target that depends on it passes; `nines run` simulates them. A repair with such a distribution takes a growing share of the time, and counts as never ending.',
     repaired(1),
     repaired(2),
   ),

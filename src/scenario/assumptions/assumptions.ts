@@ -48,6 +48,8 @@ export const neededBy = {
   'own-elections': ['fault-tree', 'forcing', 'sampled-traffic'],
   /** The time of one fault says nothing about that of another. */
   'independent-failures': ['complete-fault-tree', 'forcing'],
+  /** Every life has a mean. Without one the long run has no failures, and any horizon may have many. */
+  'finite-lives': ['complete-fault-tree'],
   /** A fault strikes the same nodes each time. */
   'fixed-targets': ['complete-fault-tree', 'pooling', 'forcing'],
   /** A fault happens at each of its times, and all its nodes return together. */

@@ -8,6 +8,7 @@ import type { ClusterNode, FailureMode, Fault, Operation, Scenario, Service, Wor
 import type { ProcessSettings } from '../services/processes.js'
 import type { WRITTEN_FILE } from '../written-file.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
+import { endlessLives } from './endless-lives.js'
 import * as inner from './inner-keys.js'
 import { findersIn, forKinds, type KeyTable, knownToAll } from './key-table.js'
 import { hiddenFailures, pagedRepairs, silentFailures } from './pagers.js'
@@ -60,7 +61,7 @@ const ofPage = { $: [pagedRepairs, silentFailures, hiddenFailures], ...inner.ofP
 
 const ofFailureMode: KeyTable<FailureMode> = {
   ...knownToAll('name', 'erases', 'factor', 'aging'),
-  lifetime: [periodicFailures],
+  lifetime: [periodicFailures, endlessLives],
   repair: inner.ofRepair,
   effect: [hangsEndedEarly],
   page: ofPage,
@@ -127,7 +128,7 @@ const ofFault: KeyTable<Fault> = {
     byKind: { each: knownToAll('probability'), count: knownToAll('count') },
   },
   when: {
-    $: [scheduledFaults, periodicFaults, faultsWithHours],
+    $: [scheduledFaults, periodicFaults, faultsWithHours, endlessLives],
     byKind: { at: inner.ofTimetable, law: { ...knownToAll('law', 'waits'), hours: inner.ofHours } },
   },
   page: ofPage,

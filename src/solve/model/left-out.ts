@@ -1,7 +1,6 @@
 import { type Breach, breaches, touches } from '../../scenario/assumptions/index.js'
 import { hasLeader, type Service, serviceStruck, writtenIndex } from '../../scenario/index.js'
 import { NEAR } from './calendar/periodic.js'
-import type { Component } from './components/component.js'
 import { uncountedGroups, waitingShocks } from './dependent/notes.js'
 import { ASSUMED_FAILOVER_ERROR, type OmittedCause } from './failover/failover.js'
 import { omittedBySettings } from './failover/protocol-keys.js'
@@ -68,8 +67,6 @@ type OwnOmissions = Record<'unbounded' | 'bounded', readonly Omission[]>
 interface Known {
   readonly hasShocks: boolean
   readonly broken: readonly Breach[]
-  /** Components whose lives and repairs both have an infinite mean, so that they have no share of time. */
-  readonly endless: readonly Component[]
   readonly omissions: OwnOmissions[]
 }
 
@@ -84,7 +81,6 @@ function knownOf(model: Model): Known {
       broken: breaches(scenario, 'complete-fault-tree').filter(
         ({ assumption }) => assumption !== 'independent-failures',
       ),
-      endless: components.filter(({ meanUp, meanDown }) => !Number.isFinite(meanUp) && !Number.isFinite(meanDown)),
       omissions: [],
     })
   }
@@ -101,7 +97,6 @@ function ownOmissionsOf(model: Model, s: number): OwnOmissions {
     ...broken
       .filter(breach => failsRequests(model, breach, s) || concerns(breach, service))
       .map(({ reason }) => reason),
-    ...endlessReasons(model, s),
     ...cutsAmongShards(model, s),
     ...waitingShocks(model, service.members),
     ...(tied === null ? [] : [`the outages that follow because ${tied.reason}`]),
@@ -144,12 +139,4 @@ function ofFailovers(model: Model, s: number): Omission[] {
       : [...failover.estimate.omissions, ...omittedBySettings(model, s)]
   const { id } = model.scenario.services[writtenIndex(model.scenario, s)]
   return found.map(one => ({ ...one, isOfFailovers: true, reason: `failovers of ${id}: ${one.reason}` }))
-}
-
-function endlessReasons(model: Model, s: number): string[] {
-  const { members } = model.scenario.services[s]
-  return knownOf(model).endless.flatMap(({ label, effect }) => {
-    const near = effect.kind === 'cut' || effect.errors?.service === s || effect.nodes.some(n => members.includes(n))
-    return near ? [`${label}: neither its life nor its repair has a mean`] : []
-  })
 }

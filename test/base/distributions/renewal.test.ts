@@ -61,3 +61,14 @@ describe('a part that starts new', () => {
     expect((downtimeBy(cycle, horizon) * histories) / down).toBeCloseTo(1, 1)
   })
 })
+
+it.each([0.5, 1, 1.01, 1.5])('counts the failures of a Pareto life of shape %d as a simulation does', shape => {
+  const life = { kind: 'pareto', minimum: DAY, shape } as const
+  const stream = new SeedTree('pareto').stream('lives')
+  const [t, trials] = [365 * DAY, 2000]
+  let failures = 0
+  for (let trial = 0; trial < trials; trial++)
+    for (let now = sample(life, stream); now < t; now += 4 * HOUR + sample(life, stream)) failures++
+  const ratio = failuresBy({ life, repair: [constant(4 * HOUR)] }, t) / (failures / trials)
+  expect(Math.abs(ratio - 1)).toBeLessThan(0.1)
+})

@@ -222,7 +222,7 @@ describe('distributions without a mean', () => {
     expect(design(pareto, constant(1)).services[0].unavailability).toBe(0)
     expect(design(constant(1), pareto).services[0].unavailability).toBe(1)
     const neither = design(pareto, pareto).services[0]
-    expect(neither.leftOut).toEqual(['n: crash: neither its life nor its repair has a mean'])
+    expect(neither.leftOut).toEqual(['n/crash: its life has no mean'])
   })
 })
 

@@ -1,7 +1,8 @@
 import { gammaP, normalCdf, sum } from '../../numerics/index.js'
 import type { Distribution } from '../distribution.js'
 import { equilibriumCdf, equilibriumQuantile } from '../equilibrium.js'
-import { cdf, mean, quantile, variance } from '../functions.js'
+import { cdf, mean, quantile, survival, variance } from '../functions.js'
+import { momentBelow } from '../partial-moments.js'
 
 /** Lives and repairs that follow each other, beginning with a life: an alternating renewal process. */
 export interface RenewalCycle {
@@ -27,6 +28,18 @@ const NEGLIGIBLE = 1e-9
  */
 export function failuresBy(cycle: RenewalCycle, t: number): number {
   if (t <= 0) return 0
+  const { life } = cycle
+  const estimate = failuresByMoments(cycle, t)
+  if (mean(life) < Infinity && spreadOf(life) === variance(life)) return estimate
+  // The mean of a heavy tail is mostly due to lives beyond t. Lives that are cut off at t give the same failures, and
+  // have moments that fit the asymptote. It lacks the half cycle of a constant life, so that it is 0 without failures.
+  const up = momentBelow(life, 1, t) + t * survival(life, t)
+  const ofUp = momentBelow(life, 2, t) + t * t * survival(life, t) - up * up
+  const length = up + meanRepair(cycle)
+  return Math.max(estimate, t / length + ofUp / (2 * length * length) - 1)
+}
+
+function failuresByMoments(cycle: RenewalCycle, t: number): number {
   const up = mean(cycle.life)
   const down = meanRepair(cycle)
   const length = up + down
