@@ -52,9 +52,9 @@ export const pagerPages: readonly CodePage[] = [
   ),
   warningPage(
     'S362',
-    'remark',
+    'doubt',
     'alerts that are left out',
-    'An alert is left out if it reads series that are not simulated, uses a function that cannot be evaluated, has too few scrapes in a window, or fires while all is well. The other alerts page as usual. If one that is left out would fire in an outage, the real pages come sooner than the simulated ones.',
+    'An alert is left out if it reads series that are not simulated, uses a function that cannot be evaluated, has too few scrapes in a window, or fires while all is well. The other alerts page as usual. One that is left out can only add pages. So no target on false pages passes, and none fails on the time to a page, or on a service whose repairs wait for one. `page` names the alerts that count.',
     shop(`${errors()}\n${DISK}`),
     shop(`${errors()}\n${DISK}`, 'page: Errors'),
   ),

@@ -37,6 +37,7 @@ import { asOutages } from './gaps/as-outages.js'
 import { type Gap, OF_FAILURES, sentenceOf, serviceMeasured } from './gaps/gap.js'
 import { SLIGHT_SHARE, shareOfGap, withFailedShare, withGaps } from './gaps/widening.js'
 import { lateMessagesFor } from './late-messages.js'
+import { limitsOfLeftOutAlerts } from './left-out-alerts.js'
 import { unseenByData } from './replication/unseen-by-data.js'
 import { lineForLag, whyLagIsNeeded } from './replication/unstated-lag.js'
 import { askedBy } from './structure/needed.js'
@@ -256,12 +257,14 @@ export function notesOnUnmodelledFaults(...variants: readonly Scenario[]): Note[
   return [{ code: 'R555', severity: 'warning', message: `the real system may do worse: ${first}${more}` }]
 }
 
-/** Widens the bounds of a target by the limits that it meets, and by a lag that is not stated; null if it meets none. */
+/** Widens the bounds of a target by the limits that it meets, by alerts that are left out and by a lag that is not stated; null if it meets none. */
 export function presetDoubt(scenario: Scenario, target: Measure, before: MetricBounds): VerdictDoubt | null {
   const limits = servicesBehind(scenario, target)
     .flatMap(s => LIMITS.flatMap(find => find(scenario, scenario.services[s]) ?? []))
     .filter(({ families }) => isAbout(target.metric, ...families))
   limits.push(...unseenByData(scenario, target).map(unseen => ({ ...unseen, families: [] })))
+  const ofAlerts = limitsOfLeftOutAlerts(scenario, target, servicesBehind(scenario, target))
+  limits.push(...ofAlerts.map(alerts => ({ ...alerts, families: [] })))
   const ofLag = whyLagIsNeeded(scenario, target)
   if (ofLag !== null) limits.push({ why: ofLag, families: [], product: 'worse' })
   if (limits.length === 0) return null
