@@ -103,7 +103,7 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
   const asked = chosen === null ? null : override(chosen, options)
   const reader = cachedReader(readFile)
   const readTable = reader.readFile
-  const made = asked === null ? null : readTree(asked, readTable, problems)
+  const made = asked === null ? null : readTree(asked, readTable, problems, tree!)
   if (tree !== null && !hasErrors(problems)) warnOfUnusedValues(tree, problems)
   const marked =
     asked === null
@@ -148,7 +148,7 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
 /** Its values are written out, so an edit changes one use of a `$name` and leaves the others. */
 function makeDraft(parsed: Root, written: MapTree, readFile: ReadFile): Draft {
   const tree = withValuesWrittenOut(withPlaceholdersFilled(written), [])
-  return new Draft(parsed, { tree, edits: [] }, (edited, problems) => readTree(edited, readFile, problems))
+  return new Draft(parsed, { tree, edits: [] }, (edited, problems) => readTree(edited, readFile, problems, tree))
 }
 
 /** Replaces values of the file by those of the options, which are checked in the same way. */
@@ -166,11 +166,16 @@ function override(tree: MapTree, { seed, trials, precision, fidelity }: LoadOpti
   return whole
 }
 
-/** Reads the tree of a whole file. The result is valid only if no errors were added to `problems`. */
+/**
+ * Reads the tree of a whole file. The result is valid only if no errors were added to `problems`.
+ *
+ * @param file the tree from which a variant or an edit has made `written`
+ */
 export function readTree(
   written: MapTree,
   readFile: ReadFile,
   problems: Problem[],
+  file: MapTree = written,
 ): { readonly scenario: Scenario; readonly parsed: Root; readonly tree: MapTree } {
   const reading: Reading = { problems, doubts: [], where: [], readFile, broken: new WeakSet(), keyNumbers: new Map() }
   const nameProblems: Problem[] = []
@@ -183,7 +188,7 @@ export function readTree(
   const scenario = resolve(parsed, reading)
   problems.push(...withoutErrorsOfPlaceholders(readingProblems, problems.splice(readingProblems.length)))
   const expect = parsed.expect.filter(line => !isDifference(line))
-  if (!hasErrors(problems)) warnOfImplausible({ ...parsed, expect }, scenario, reading)
+  if (!hasErrors(problems)) warnOfImplausible({ ...parsed, expect }, scenario, file, reading)
   const subjects = [...scenario.expectations, ...(scenario.differences ?? [])].map(({ subject }) => subject)
   const whole = withReads(scenario, subjects)
   // A name that was not replaced would be reported again as a wrong value.
@@ -194,11 +199,11 @@ export function readTree(
   const guessed = uncertain.length > 0 && { uncertain, ...(certainty !== null && { certainty }) }
   const { doubts } = reading
   const marks = { ...(statedSettings.length > 0 && { statedSettings }), ...(doubts.length > 0 && { doubts }) }
-  const file = new WrittenFile(
+  const asWritten = new WrittenFile(
     () => tree,
-    (edited, found) => readTree(edited, readFile, found),
+    (edited, found) => readTree(edited, readFile, found, file),
   )
-  return { scenario: { ...whole, ...guessed, ...marks, [WRITTEN_FILE]: file }, parsed, tree }
+  return { scenario: { ...whole, ...guessed, ...marks, [WRITTEN_FILE]: asWritten }, parsed, tree }
 }
 
 const isApartFrom =

@@ -19,6 +19,7 @@ import {
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withVolumesAcrossRegions,
   withWrittenLabels,
   withWrittenKeys,
   withoutDependenciesOfCalls,
@@ -47,6 +48,18 @@ function withWrittenLabels(scenario: Scenario): Scenario {
     return { ...pager, config: { ...pager.config, rules } }
   })
   return pagers === undefined ? scenario : { ...scenario, pagers }
+}
+
+/** Until version 2.0.0 all nodes outside zones were one place for a zonal volume, whatever their regions. */
+function withVolumesAcrossRegions(scenario: Scenario): Scenario {
+  const { kubernetes, domains } = scenario
+  if (kubernetes === undefined) return scenario
+  const sets = kubernetes.sets.map(set => {
+    if (set.volume?.over !== 'zone') return set
+    const places = set.volume.places.map(d => (domains[d]?.kind === 'region' ? -1 : d))
+    return { ...set, volume: { ...set.volume, places } }
+  })
+  return { ...scenario, kubernetes: { ...kubernetes, sets } }
 }
 
 /** Until version 1.4.0 a needed call was no dependency. Only the services of reads come after those of fallbacks, and nothing names them. */

@@ -76,6 +76,8 @@ export interface ConfigWarning {
   readonly at?: string
   readonly message: Phrase
   readonly help?: readonly Phrase[]
+  /** Present if it can lose acknowledged writes. Only `nines check` finds those, so no target on them passes. */
+  readonly losesWrites?: true
   /** Other settings and orders that play a part. */
   readonly beside?: readonly { readonly setting?: string; readonly order?: string; readonly text: Phrase }[]
   /** A word that fixes it, and what the word does. */

@@ -49,9 +49,9 @@ export const calendarErrorPages: readonly CodePage[] = [
 export const calendarWarningPages: readonly CodePage[] = [
   warningPage(
     'S340',
-    'remark',
+    'doubt',
     'an operation that takes longer than its period',
-    'A rolling restart or a drain of nodes that is due during the last one waits for it. If every round is too long, one follows the other without a pause.',
+    'A rolling restart or a drain of nodes that is due during the last one waits for it. If every round is too long, one follows the other without a pause. The figures then have fewer rounds than the file states.',
     restart('30m'),
     restart('7d'),
   ),

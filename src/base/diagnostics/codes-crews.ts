@@ -20,9 +20,9 @@ export const crewPages: readonly CodePage[] = [
   ),
   warningPage(
     'S350',
-    'remark',
+    'doubt',
     'a crew that nothing uses',
-    'Defining a crew changes nothing. Only a repair that names it under `crew` waits for it. All others begin at once, however many there are.',
+    'Defining a crew changes nothing. Only a repair that names it under `crew` waits for it. All others begin at once, however many there are. So targets that depend on a repair without a crew stay open, unless a variant of the file names the crew.',
     `crews: { ops: {} }\n${web('mtbf: 30d, mttr: 1h')}`,
     `crews: { ops: {} }\n${web('mtbf: 30d, mttr: 1h, crew: ops')}`,
   ),

@@ -86,9 +86,9 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S310',
-    'remark',
+    'doubt',
     'a fault beyond what a protocol tolerates',
-    'Every protocol declares how many members may be down at once, whether a crashed member returns with its data, how fast clocks may drift, and whether pauses are safe. A fault beyond that costs either liveness (no member serves until it is over) or safety (acknowledged writes may be lost, or reads answered with old data). The warning says which. If the fault is intended, add `meant: true` to it.',
+    'Every protocol declares how many members may be down at once, whether a crashed member returns with its data, how fast clocks may drift, and whether pauses are safe. A fault beyond that costs either liveness (no member serves until it is over) or safety (acknowledged writes may be lost, or reads answered with old data). The warning says which. The downtime is simulated, but targets on the data that is at risk stay open. If the fault is intended, add `meant: true` to it.',
     `nodes: { db: { count: 3, mtbf: 90d, mttr: 20m, clock: { drift: 5000ppm } } }\nservices: { store: { on: db, protocol: { raft: { reads: lease, drift-bound: 1000ppm } } } }\nfaults: { two: { at: 30d, for: 5m, crash: [db-1, db-2] } }`,
     `nodes: { db: { count: 3, mtbf: 90d, mttr: 20m, clock: { drift: 200ppm } } }\nservices: { store: { on: db, protocol: { raft: { reads: lease, drift-bound: 1000ppm } } } }\nfaults: { two: { at: 30d, for: 5m, crash: [db-1, db-2], meant: true } }`,
   ),
@@ -118,7 +118,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S314',
-    'remark',
+    'doubt',
     'a recovery that can lose data',
     'A replica without a disk recovers its state from the others. In the recovery of the 2012 report, a late message from before the crash may still count, though the replica has forgotten it. So acknowledged operations can be lost. Crash vectors prevent this (Michael et al. 2017). The older rule exists to demonstrate the problem.',
     `${db(3)}\nservices: { store: { on: db, protocol: { vsr: { recovery: liskov } } } }`,

@@ -54,9 +54,9 @@ export const processPages: readonly CodePage[] = [
 export const rolloutPages: readonly CodePage[] = [
   warningPage(
     'S320',
-    'remark',
+    'doubt',
     'a disruption budget that allows no eviction',
-    'A drain evicts a pod only if enough others are ready, and it starts no additional pod first. With this budget it waits forever. Percentages are rounded up. `meant: true` in the set suppresses the warning.',
+    'A drain evicts a pod only if enough others are ready, and it starts no additional pod first. With this budget it waits forever. Percentages are rounded up. If the file drains the nodes of the set, its figures lack the cost of that, and the targets on those nodes stay open. `meant: true` in the set suppresses the warning.',
     pods('replicas: 2, disruption-budget: { min-available: 2 }'),
     pods('replicas: 3, disruption-budget: { min-available: 2 }'),
   ),
@@ -94,9 +94,9 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S324',
-    'remark',
+    'doubt',
     'a rollout without room for a new pod',
-    'The default `max-unavailable` of 25% is rounded down to 0 for up to three replicas. A new pod must then be ready before an old one ends. If `anti-affinity` or `max-pods` leaves no node for it, the old pods stay. The result then lacks the cost of the rollout.',
+    'The default `max-unavailable` of 25% is rounded down to 0 for up to three replicas. A new pod must then be ready before an old one ends. If `anti-affinity` or `max-pods` leaves no node for it, the old pods stay. The result then lacks the cost of the rollout. `meant: true` in the set suppresses the warning.',
     `nodes: { web: {} }\n${pods('anti-affinity: true')}\n${rollout}`,
     `nodes: { web: {} }\n${pods('anti-affinity: true, max-unavailable: 1')}\n${rollout}`,
   ),
@@ -118,9 +118,9 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S327',
-    'remark',
+    'doubt',
     'a zonal volume without zones',
-    'A zonal volume binds its pod to a domain of the kind `zone`. Nodes that are in none count as one zone, whatever their other domains. `meant: true` in the set suppresses the warning.',
+    'A zonal volume binds its pod to a domain of the kind `zone`. The nodes of a region that are in none count as one zone, and so do all nodes outside regions. If they stand in several domains of your own kind, each of those may be a zone, so the targets on the set stay open. `meant: true` in the set suppresses the warning.',
     `racks: { a: {}, b: {} }\nnodes: { web: { count: 2, spread: racks } }\n${pods('volume: zonal')}`,
     `zones: { a: {}, b: {} }\nnodes: { web: { count: 2, spread: zones } }\n${pods('volume: zonal')}`,
   ),

@@ -1,6 +1,6 @@
 import { type FaultBudget, protocolFor, traitsFor, wrongFieldOf } from '../../algorithms/protocols/index.js'
 import { isQuorum, membersOf } from '../../algorithms/quorum/index.js'
-import { type Label, listing, type Phrase, say, shortListing, words } from '../../base/diagnostics/index.js'
+import { type Label, listing, type Phrase, plain, say, shortListing, words } from '../../base/diagnostics/index.js'
 import { leaderStruck, natureOf, nodesStruck } from '../faults/fault-kinds.js'
 import { nodesInside } from '../faults/nodes-inside.js'
 import type { Root } from '../language/root.js'
@@ -115,6 +115,13 @@ function warnOfLostQuorum(
   const worst = exceeded.find(forgets) ?? exceeded[0]
   const { service, budget } = worst.of
   const all = membersWith(service).length
+  // The count of lost writes assumes that a crash keeps the disk.
+  for (const { of } of exceeded.filter(forgets)) {
+    const { id, redundancy } = of.service
+    const remedy = redundancy.kind === 'vsr' ? 'write `keeps: disk` if they have one' : 'spread them further'
+    const why = `${plain(what)} more members of ${id} down than it tolerates, and they restart without their data; ${remedy}`
+    reading.doubts.push({ code: 'S310', why, services: [id], families: ['lost-data', 'durability'] })
+  }
   const consequence = forgets(worst)
     ? words(
         'they restart without their data: acknowledged writes may be lost, and the service may stay down forever (safety)',

@@ -17,6 +17,7 @@ import type { Root } from '../language/root.js'
 import type { Fault, Scenario } from '../scenario.js'
 import { plannedCauses } from '../targets/maintenance.js'
 import type { Place } from '../text/tree.js'
+import { scopeOfNodes } from './scope-of-nodes.js'
 import type { Warn } from './warn.js'
 
 /** A trial is typical if its number of occurrences is within this share of that in the long run. */
@@ -94,17 +95,27 @@ function warnOfLongRounds(scenario: Scenario, placeOf: (id: string) => Place, wa
     ...restarts.map(({ id, recurs, service, members, atOnce, preStop, endpointLag, down, pause }) => {
       const { process } = nodes[services[service].members[members[0]]] ?? {}
       const turn = preStop + mean(endpointLag) + mean(down) + pause + (process ? mean(process.start) : 0)
-      return { id, recurs, length: Math.ceil(members.length / atOnce) * turn }
+      const scope = scopeOfNodes(scenario, services[service].members, [service])
+      return { id, recurs, scope, length: Math.ceil(members.length / atOnce) * turn }
     }),
     ...(kubernetes?.orders ?? []).flatMap(({ id, recurs, order }) =>
       order.kind === 'drain-nodes'
-        ? [{ id, recurs, length: Math.ceil(order.nodes.length / order.atOnce) * mean(order.down) }]
+        ? [
+            {
+              id,
+              recurs,
+              scope: scopeOfNodes(scenario, order.nodes),
+              length: Math.ceil(order.nodes.length / order.atOnce) * mean(order.down),
+            },
+          ]
         : [],
     ),
   ]
-  for (const { id, recurs, length } of rounds) {
+  for (const { id, recurs, scope, length } of rounds) {
     if (recurs === undefined || length < recurs.every || length === Infinity) continue
     const message = say`operation ${id} takes ${formatDuration(Math.round(length))} or more, but is due every ${formatDuration(recurs.every)}`
-    warn('S340', placeOf(id), message, [words('each round waits for the last one; write a longer period')])
+    const longer = `every: ${printDuration((Math.floor(length / recurs.every) + 1) * recurs.every)}`
+    const help = say`write ${longer}, or shorten a round; each waits for the last one, so the figures have fewer`
+    warn('S340', placeOf(id), message, [help], scope)
   }
 }

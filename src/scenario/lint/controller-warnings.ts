@@ -9,6 +9,7 @@ import { balancerInUse } from '../services/keeps-log.js'
 import { type Kubernetes, type PodSet, protectedPods, rollingLimits, timeToStart } from '../services/kubernetes.js'
 import { isProtocol } from '../services/service-shape.js'
 import type { Place } from '../text/tree.js'
+import { scopeOfNodes } from './scope-of-nodes.js'
 import type { Warn } from './warn.js'
 
 /** Warns of settings of rollouts and of Kubernetes that are known to cause outages. */
@@ -38,7 +39,12 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
     const kept = protectedPods(set, replicas)
     if (kept >= replicas) {
       const message = say`the budget of ${name} keeps ${kept} of ${replicas} pods, so a drain never ends`
-      warn('S320', value['disruption-budget']!.place, message, [words('write `max-unavailable: 1`, or add replicas')])
+      const help = say`write ${'disruption-budget: { max-unavailable: 1 }'}, or ${'meant: true'} beside it`
+      // The drain also spares the nodes that it would have reached later.
+      const drained = kubernetes.orders.flatMap(({ order }) =>
+        order.kind === 'drain-nodes' && order.nodes.some(n => set.hosts.includes(n)) ? order.nodes : [],
+      )
+      warn('S320', value['disruption-budget']!.place, message, [help], scopeOfNodes(scenario, drained))
     }
     if (set.kind === 'stateful-set' && !hasPlan) {
       warn('S322', namePlace, say`a pod of ${name} on a lost node is not replaced until the node returns`, [
@@ -56,16 +62,12 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
       )
     }
     if (isStuck(scenario, kubernetes, i)) {
-      warn('S324', namePlace, say`a rollout of ${name} never ends, because no node has room for a new pod`, [
-        words('write `max-unavailable: 1`, or add a node'),
-      ])
+      const message = say`a rollout of ${name} never ends, because no node has room for a new pod`
+      const help = say`write ${'max-unavailable: 1'} in ${name}, or add a node`
+      warn('S324', namePlace, message, [help], { services: servicesOnSet(scenario, i) })
     }
     warnOfShortProbe(set, value.start, namePlace, warn)
-    if (set.volume?.places.includes(-1) && scenario.domains.length > 0) {
-      warn('S327', value.volume!.place, say`nodes of ${name} are in no zone, so its volumes move freely among them`, [
-        words('put the nodes into `zones`, or give their domains `kind: zone`'),
-      ])
-    }
+    if (value.volume?.value === 'zonal') warnOfMissingZones(scenario, i, value.volume.place, warn)
     const isReleased = scenario.faults.some(({ effect }) => effect.kind === 'bad-release' && effect.set === i)
     if (isReleased && set.readiness === null && set.startup === undefined) {
       warn(
@@ -75,6 +77,27 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
         [words('add a `readiness-probe`')],
       )
     }
+  }
+}
+
+/** Racks lie within a zone. A domain of the author's own kind, such as a data centre, may be one. */
+function warnOfMissingZones(scenario: Scenario, i: number, place: Place, warn: Warn): void {
+  const { nodes, domains } = scenario
+  const { id, hosts, volume } = scenario.kubernetes!.sets[i]
+  const outside = hosts.filter((_, h) => domains[volume!.places[h]]?.kind !== 'zone')
+  const inner = (d: number): number => (domains[d]?.kind === 'rack' ? inner(domains[d].parent) : d)
+  const sites = [...new Set(outside.map(n => inner(nodes[n].domain)))]
+  const own = sites.filter(d => d >= 0 && domains[d].kind !== 'region')
+  if (outside.length === 0 || domains.length === 0) return
+  if (own.length > 0 && sites.length > 1) {
+    const message = say`nodes of ${id} are in no zone, so its volumes move freely between their domains`
+    const help = say`write ${'kind: zone'} in ${shortListing(own.map(d => domains[d].id))}, or ${'volume: regional'} if they can`
+    warn('S327', place, message, [help], { services: servicesOnSet(scenario, i) })
+  } else {
+    const where = words(sites.some(d => domains[d]?.kind === 'region') ? 'within a region' : 'among them')
+    warn('S327', place, say`nodes of ${id} are in no zone, so its volumes move freely ${where}`, [
+      words('put the nodes into `zones`, or give their domains `kind: zone`'),
+    ])
   }
 }
 

@@ -1,20 +1,33 @@
 import { say, words } from '../../base/diagnostics/index.js'
+import type { RepairNeeds } from '../faults/crews.js'
+import { nodesStruck, serviceStruck } from '../faults/fault-kinds.js'
+import { nodesInside } from '../faults/nodes-inside.js'
 import { offeredLoadOf, repairLoadsOf } from '../faults/repair-loads.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
+import { providerFaultId } from '../services/providers.js'
+import type { DoubtScope } from '../shape/reading.js'
+import type { Tree } from '../text/tree.js'
+import { scopeOfNodes } from './scope-of-nodes.js'
+import { statesKey } from './states-key.js'
 import type { Warn } from './warn.js'
 
-/** Warns of a crew that nothing uses, and of one that gets more work than it can do. */
-export function warnOfCrews(root: Root, scenario: Scenario, warn: Warn): void {
+/**
+ * Warns of a crew that nothing uses, and of one that gets more work than it can do.
+ *
+ * @param file the file with its variants, and before any change by a comparison or by advice
+ */
+export function warnOfCrews(root: Root, scenario: Scenario, file: Tree, warn: Warn): void {
   const loads = repairLoadsOf(scenario)
   for (const [c, crew] of (scenario.crews ?? []).entries()) {
     const { namePlace } = root.crews[c]
     const own = loads.filter(load => load.crew === c)
     const failsOver = scenario.services.some(({ manual }) => manual?.crew === c)
     if (own.length === 0 && !failsOver) {
-      warn('S350', namePlace, say`nothing waits for the crew ${crew.id}`, [
-        say`write ${`crew: ${crew.id}`} in the nodes, domains or faults that it repairs`,
-      ])
+      const help = say`write ${`crew: ${crew.id}`} beside the ${'mttr'} of what it repairs, or remove the crew`
+      // A crew that only some variants use has not been forgotten.
+      const scope = statesKey(file, 'crew', text => text === crew.id) ? undefined : scopeWithoutCrew(scenario)
+      warn('S350', namePlace, say`nothing waits for the crew ${crew.id}`, [help], scope)
     }
     const load = offeredLoadOf(crew, own)
     if (load <= 1) continue
@@ -23,4 +36,26 @@ export function warnOfCrews(root: Root, scenario: Scenario, warn: Warn): void {
       say`parts stay down until few enough are left to fail; it takes ${`count: ${Math.floor(load * crew.count) + 1}`} or more${words(crew.hours === undefined ? '' : ', or longer hours')}`,
     ])
   }
+}
+
+/** The targets that depend on a repair or a manual failover that begins at once. */
+function scopeWithoutCrew(scenario: Scenario): DoubtScope {
+  const { domains, nodes, services } = scenario
+  const inside = nodesInside(scenario)
+  const lacksCrew = ({ crew }: RepairNeeds): boolean => crew === undefined
+  const faults = scenario.faults.filter(lacksCrew)
+  return scopeOfNodes(
+    scenario,
+    [
+      ...nodes.flatMap(({ failures }, n) => (failures.some(lacksCrew) ? [n] : [])),
+      ...domains.flatMap(({ failures }, d) => (failures.some(lacksCrew) ? inside[d] : [])),
+      ...faults.flatMap(({ effect }) => nodesStruck(scenario, effect, inside)),
+    ],
+    [
+      ...services.flatMap(({ manual }, s) => (manual !== undefined && lacksCrew(manual) ? [s] : [])),
+      ...faults.flatMap(({ id, effect }) =>
+        services.some(service => providerFaultId(service.id) === id) ? [] : [serviceStruck(effect)],
+      ),
+    ],
+  )
 }

@@ -25,7 +25,7 @@ import type { Named } from '../shape/collection.js'
 import { type Reading, report, reportWarning } from '../shape/reading.js'
 import { warnOfShortTrials } from '../targets/periods.js'
 import { printText } from '../text/print-tree.js'
-import { spanOf } from '../text/tree.js'
+import { type MapTree, spanOf } from '../text/tree.js'
 import { requestExpectations } from '../traffic/time-only.js'
 import { warnOfRetryRules } from './balancer-keys.js'
 import { warnOfExceededBudget } from './beyond-budget.js'
@@ -53,7 +53,7 @@ import { warnOfUnusedZones } from './zone-warnings.js'
 const enoughFailures = 30
 
 /** Warns of settings that can run but are probably mistaken. It is called only for scenarios without errors. */
-export function warnOfImplausible(root: Root, scenario: Scenario, reading: Reading): void {
+export function warnOfImplausible(root: Root, scenario: Scenario, file: MapTree, reading: Reading): void {
   const warn: Warn = (...parts) => reportWarning(reading, ...parts)
   warnOfLatencies(root, warn)
   linkClasses(root, scenario, reading)
@@ -72,7 +72,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   })
   warnOfExceededBudget(root, scenario, reading)
   warnOfControllers(root, scenario, warn)
-  warnOfCrews(root, scenario, warn)
+  warnOfCrews(root, scenario, file, warn)
   warnOfDurability(root, scenario, warn)
   warnOfRetries(root, scenario, warn)
   warnOfFallbacks(root, scenario, warn)
@@ -81,7 +81,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfCallTimeouts(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)
   warnOfStandbys(root, scenario, warn)
-  warnOfReplication(root, scenario, warn)
+  warnOfReplication(root, scenario, file, warn)
   warnOfStores(root, scenario, warn)
   warnOfUnusedZones(root, scenario, warn)
   warnOfUnstatedLinks(root, scenario, warn)

@@ -5,7 +5,7 @@ import { formatDuration } from '../../base/units/index.js'
 import type { BuiltInBody } from '../language/protocols.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
-import { type Reading, report } from '../shape/reading.js'
+import { type Reading, report, reportWarning } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 import { type Place, spanOf } from '../text/tree.js'
 import { presetWarnings } from './preset-warnings.js'
@@ -32,7 +32,10 @@ export function warnOfProtocols(
   const own = protocol.doubts?.(redundancy.config, groupOf(root, scenario, s)) ?? []
   for (const warning of [...own, ...presetWarnings(protocol, body.settings, scenario, scenario.services[s])]) {
     const at = warning.at === undefined ? place : (body.settings[warning.at]?.place ?? place)
-    report(reading, warning.code, at, warning.message, detailsOf(warning, at, body, root), 'warning')
+    const { code, message, help = [], losesWrites } = warning
+    if (losesWrites)
+      reportWarning(reading, code, at, message, [...help], { services: [entry.name], families: ['lost-data'] })
+    else report(reading, code, at, message, detailsOf(warning, at, body, root), 'warning')
   }
 }
 

@@ -1,7 +1,7 @@
 /** Settings of `replication` that promise less than they seem to. */
 import { say, words } from '../../base/diagnostics/index.js'
 import { type Distribution, quantile } from '../../base/distributions/index.js'
-import { formatDuration } from '../../base/units/index.js'
+import { formatDuration, formatRounded, printDuration, SECOND } from '../../base/units/index.js'
 import { countsWrites, isAbout } from '../../results/index.js'
 import { writesOverlap } from '../consistency/index.js'
 import { natureOf, nodesStruck } from '../faults/fault-kinds.js'
@@ -10,10 +10,27 @@ import type { ReplicationKeys } from '../language/replication.js'
 import type { Root } from '../language/root.js'
 import type { StoreBody } from '../language/store-body.js'
 import type { Scenario, Service } from '../scenario.js'
-import type { Replication } from '../services/replication.js'
-import { hasPrimary, replicationOf } from '../services/service-shape.js'
-import type { Place } from '../text/tree.js'
+import { type Replication, waitLimitsOf } from '../services/replication.js'
+import { hasPrimary } from '../services/service-shape.js'
+import type { DoubtScope } from '../shape/reading.js'
+import { refusesStale } from '../targets/data-metrics.js'
+import { valueAt } from '../text/edit-tree.js'
+import type { MapTree, Place } from '../text/tree.js'
+import { statesKey } from './states-key.js'
 import type { Warn } from './warn.js'
+
+const OF_DATA = ['lost-data', 'stale-reads'] as const
+const OF_DOWNTIME = [
+  'uptime',
+  'outages',
+  'first-outage',
+  'periods',
+  'minutes',
+  'partial',
+  'leader',
+  'requests',
+  'latency',
+] as const
 
 interface Replicated {
   readonly service: Service
@@ -26,7 +43,8 @@ interface Replicated {
   readonly names: StoreBody['names']
 }
 
-export function warnOfReplication(root: Root, scenario: Scenario, warn: Warn): void {
+/** @param file the file with its variants, and before any change by a comparison or by advice */
+export function warnOfReplication(root: Root, scenario: Scenario, file: MapTree, warn: Warn): void {
   for (const [s, { namePlace, value }] of root.services.entries()) {
     const service = scenario.services[s]
     const { replication } = service
@@ -34,29 +52,35 @@ export function warnOfReplication(root: Root, scenario: Scenario, warn: Warn): v
     const place = (value.replication ?? value.protocol)?.place ?? namePlace
     const names = value.store?.value.names ?? {}
     const replicated = { service, replication, keys: value.replication?.value ?? null, place, names }
-    warnOfFloor(replicated, warn)
+    warnOfFloor(replicated, file, warn)
     warnOfQuorums(scenario, replicated, warn)
+    warnOfLag(replicated, warn)
     warnOfPauses(scenario, replicated, warn)
     warnOfOneKey(root, scenario, replicated, warn)
   }
 }
 
-function warnOfFloor({ service, replication, keys, place, names }: Replicated, warn: Warn): void {
+function warnOfFloor({ service, replication, keys, place, names }: Replicated, file: MapTree, warn: Warn): void {
   const { copies, acks, minAcks, fallBack, preset } = replication
   // Of the presets, only Kafka with `acks: all` has such a floor.
   if (preset !== undefined && keys?.acks?.value !== 'all') return
   const minName = names['min-acks'] ?? 'min-acks'
   const floor = keys?.['min-acks'] ?? null
+  // A key that is idle only in some variants has not lost its partner by mistake.
+  const scopeWithout = (partner: string, families: DoubtScope['families']): DoubtScope | undefined =>
+    [['services', service.id], ['variants']].some(path => statesKey(valueAt(file, path), partner, text => text !== '1'))
+      ? undefined
+      : { services: [service.id], families }
   if (fallBack === undefined) {
     if (floor === null || floor.value === keys?.acks?.value || floor.value === acks) return
-    return warn('S373', floor.place, say`${'min-acks'} changes nothing without a ${'fall-back'}`, [
-      words(`a write waits for ${acks} copies for ever; with \`fall-back: 30s\` it may be left with \`min-acks\``),
-    ])
+    const help = words(`write \`fall-back: 30s\`, or remove \`min-acks\`; a write now waits for ${acks} copies forever`)
+    const message = say`${'min-acks'} changes nothing without a ${'fall-back'}`
+    return warn('S373', floor.place, message, [help], scopeWithout('fall-back', OF_DATA))
   }
   if (acks === 1 && keys?.['fall-back']) {
-    return warn('S373', keys['fall-back'].place, say`${'fall-back'} changes nothing, because no replica is awaited`, [
-      words("write `acks: 2` for one replica: the primary's copy counts too"),
-    ])
+    const help = words("write `acks: 2` for one replica, because the primary's copy counts too, or remove `fall-back`")
+    const message = say`${'fall-back'} changes nothing, because no replica is awaited`
+    return warn('S373', keys['fall-back'].place, message, [help], scopeWithout('acks', OF_DOWNTIME))
   }
   const waitsForAll = keys?.acks?.value === 'all' || (acks > 2 && acks === copies)
   if (minAcks > 1 || !waitsForAll) return
@@ -104,6 +128,32 @@ function warnOfOneKey(root: Root, { expectations }: Scenario, replicated: Replic
   ])
 }
 
+/** A replica counts as in sync if at most one write in ten thousand is later than the fall-back. It is a heuristic. */
+const LONG_LAG = 0.9999
+
+/** The model drops only a replica that is silent. One that is merely late stays in sync, and so never lacks a write. */
+function warnOfLag({ service, replication, keys, place, names }: Replicated, warn: Warn): void {
+  const { acks, minAcks, preset } = replication
+  // Patroni keeps a standby for as long as it streams.
+  if (acks === 1 || preset === 'patroni') return
+  const wait = waitLimitsOf(replication, 0).fallBack
+  const lag = quantile(replication.lag, LONG_LAG)
+  if (lag <= wait) return
+  const key = preset === 'kafka' ? 'replica.lag.time.max.ms' : (names['fall-back'] ?? 'fall-back')
+  const enough = `${key}: ${printDuration(2 * Math.ceil(lag / SECOND) * SECOND)}`
+  const mayStop = minAcks > 1 || refusesStale(service)
+  warn(
+    'S372',
+    (keys?.lag ?? keys?.['fall-back'])?.place ?? place,
+    say`the ${'lag'} of ${service.id} can outlast its fall-back of ${formatRounded(wait)}, but the model keeps a late replica in sync`,
+    [
+      say`write ${enough}, or model the replication as asynchronous`,
+      say`a real replica is dropped each time, and then lacks the latest writes`,
+    ],
+    { services: [service.id], families: mayStop ? [...OF_DATA, ...OF_DOWNTIME] : OF_DATA },
+  )
+}
+
 function warnOfPauses(scenario: Scenario, { service, replication, keys, place, names }: Replicated, warn: Warn): void {
   const { fallBack, acks, preset } = replication
   // Patroni waits longer for a standby that is only paused.
@@ -133,5 +183,5 @@ function pausesOf(scenario: Scenario, service: Service): { what: string; length:
     .filter(({ effect }) => ['pause', 'stall'].includes(natureOf(effect.kind)))
     .filter(({ effect }) => nodesStruck(scenario, effect, []).some(n => members.includes(n)))
     .map(({ id, duration }) => usual(id, duration))
-  return [...own, ...written, usual('lag', replicationOf(service).lag)]
+  return [...own, ...written]
 }

@@ -2,7 +2,7 @@ import { listing, say, words } from '../../base/diagnostics/index.js'
 import type { CostsEntry } from '../language/costs.js'
 import type { Scenario } from '../scenario.js'
 import { mainServiceCandidates } from '../services/lead-service.js'
-import { type Reading, report } from '../shape/reading.js'
+import { type Reading, report, reportWarning } from '../shape/reading.js'
 import type { Costs } from '../targets/costs.js'
 import { membersOf, type NameIndex, reportUnknownName, reportUnknownService } from './context.js'
 
@@ -57,14 +57,8 @@ function outagePrices(
   if (typeof value === 'number' && value > 0 && rivals.length > 0) {
     const { id } = scenario.services[lead]
     const help = [say`name each service whose outages cost money, as in ${`per-outage-hour: { ${id}: ${value} }`}`]
-    report(
-      reading,
-      'S361',
-      place,
-      say`this prices the outages of ${id} alone, only because it comes first`,
-      { help },
-      'warning',
-    )
+    const message = say`this prices the outages of ${id} alone, only because it comes first`
+    reportWarning(reading, 'S361', place, message, help, { families: ['cost'] })
   }
   if (typeof value === 'number') return scenario.services.map((_, s) => (s === lead ? value : 0))
   for (const { name, namePlace } of value)

@@ -16,9 +16,9 @@ export interface Machines {
 
 type Scheduling = Pick<PodSet, 'antiAffinity' | 'apart' | 'spread' | 'volume' | 'attaches'>
 
-/** For each host, its domain of a kind, or -1. */
-function placesOf({ machines, domains }: Machines, hosts: readonly number[], kind: string): number[] {
-  const around = (d: number): number => (d < 0 || domains[d].kind === kind ? d : around(domains[d].parent))
+/** For each host, its innermost domain of one of these kinds, or -1. */
+function placesOf({ machines, domains }: Machines, hosts: readonly number[], ...kinds: string[]): number[] {
+  const around = (d: number): number => (d < 0 || kinds.includes(domains[d].kind) ? d : around(domains[d].parent))
   return hosts.map(n => around(machines[n].domain))
 }
 
@@ -66,7 +66,9 @@ export function schedulingOf(
     ...(Object.keys(apart).length > 0 && { apart }),
     ...(spread && { spread }),
     ...(entry.access === 'ReadWriteOnce' && { attaches: true }),
-    ...(entry.volume?.value === 'zonal' && { volume: { over: 'zone', places: placesOf(cluster, hosts, 'zone') } }),
+    ...(entry.volume?.value === 'zonal' && {
+      volume: { over: 'zone', places: placesOf(cluster, hosts, 'zone', 'region') },
+    }),
     ...(entry.volume?.value === 'local' && { volume: { over: 'node', places: hosts } }),
   }
 }

@@ -44,6 +44,12 @@ export const statedSettingsIn = (root: MapTree, scenario: Scenario): string[] =>
   ...(scenario.kubernetes?.sets ?? [])
     .filter(({ id, kind, attaches }) => !attaches && valueAt(root, ['kubernetes', `${kind}s`, id, 'access']))
     .map(({ id }) => `${id} access`),
+  ...(scenario.kubernetes?.sets ?? [])
+    .filter(({ id, kind }) => {
+      const meant = valueAt(root, ['kubernetes', `${kind}s`, id, 'meant'])
+      return meant?.kind === 'scalar' && meant.text.toLowerCase() === 'true'
+    })
+    .map(({ id }) => `${id} meant`),
 ]
 
 /** The times of nodes and pods, and the promotion of a standby of services. A stated `down` stands for `start`. */
@@ -104,6 +110,7 @@ export const isStated = (
     | 'latency'
     | 'volume'
     | 'access'
+    | 'meant'
     | 'failover',
 ): boolean => statedSettings.includes(`${part} ${setting}`)
 

@@ -33,7 +33,7 @@ export function readVariant(
 ): { readonly scenario: Scenario; readonly tree: MapTree } | null {
   const found: Problem[] = []
   const tree = patched(withoutKeys(original.tree, ['variants']), changes, found)
-  const scenario = hasErrors(found) ? null : readTree(tree, original.readFile, found).scenario
+  const scenario = hasErrors(found) ? null : readTree(tree, original.readFile, found, original.tree).scenario
   for (const problem of found) {
     const { code, span } = problem
     // To take a fault away from the targets is what many variants are for.

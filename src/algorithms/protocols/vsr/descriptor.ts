@@ -32,7 +32,8 @@ function configWarnings({ keeps, recovery }: VsrConfig, { service }: Group): rea
       code: 'S314',
       at: 'recovery',
       message: say`with ${'recovery: liskov'} late messages from before a crash can make ${service} lose acknowledged operations (safety)`,
-      help: [words('`recovery: crash-vector` prevents this')],
+      help: [words('write `recovery: crash-vector`, which prevents this')],
+      losesWrites: true,
     },
   ]
 }

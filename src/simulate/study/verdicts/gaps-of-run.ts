@@ -24,12 +24,14 @@ import { gapsOfEarlierTrials } from './earlier-trials.js'
 import { firstLeaderGaps } from './first-leader.js'
 import { probeGaps } from './probe-waits.js'
 import { USUAL_LEVEL } from './run-doubt.js'
+import { stalledOperationGaps } from './stalled-operations.js'
 import { type GapOfWorkload, shareStruck, unstatedOfRequests } from './unstated-requests.js'
 
 export function gapsOfRun(study: StudyTrials, measure: Measure): Gap[] {
   const gaps = [
     ...gapsOfRequests(study, measure),
     ...probeGaps(study),
+    ...stalledOperationGaps(study),
     ...gapsOfEarlierTrials(study),
     ...failuresBesideTime(study, measure),
     ...firstLeaderGaps(study, measure),
