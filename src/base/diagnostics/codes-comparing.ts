@@ -10,9 +10,9 @@ export const comparingPages: readonly CodePage[] = [
   ),
   notePage(
     'R431',
-    'remark',
+    'doubt',
     'a difference was not checked',
-    'Only `nines compare` checks targets on differences. One that names two variants is checked when both take part. One that names fewer needs `--baseline` or `--reference`. A comparison with a baseline can fail only by such a target.',
+    'Only `nines compare` checks targets on differences. One that names two variants is checked when both take part. One that names fewer needs `--baseline` or `--reference`. Without them it is inconclusive, except with `--save-baseline` or `--target`. A comparison with a baseline can fail only by such a target.',
   ),
   warningPage(
     'R432',
@@ -34,9 +34,9 @@ export const comparingPages: readonly CodePage[] = [
   ),
   notePage(
     'R435',
-    'remark',
+    'doubt',
     'prices are missing',
-    'Costs are compared only if every variant has `costs`. Without them `--target` takes the variant with the fewest nodes for the cheapest. Among those it takes the one that meets the target with the smallest margin.',
+    'A ranking compares costs only if every variant has `costs`. If some have, `--target` takes the cheapest of those, and is inconclusive while one without a price may meet the target too. If none has, it takes the variant with the fewest nodes for the cheapest, and among those the one that meets the target with the smallest margin.',
   ),
   notePage(
     'R542',

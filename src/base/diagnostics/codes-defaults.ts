@@ -21,9 +21,9 @@ const ANSWERED = 'request-availability(users) >= 99%'
 export const defaultPages: readonly CodePage[] = [
   warningPage(
     'R544',
-    'remark',
+    'doubt',
     'the default concurrency overloads a service',
-    'Without `concurrency`, a member works on one request at a time. The load of a service is its requests in a second times their mean work, and here it reaches the number of members that serve. Most servers handle many requests at once. Write their number of threads or workers as `concurrency`. Stating `concurrency: 1` ends the warning too.',
+    'Without `concurrency`, a member works on one request at a time. The load of a service is its requests in a second times their mean work, and here it reaches the number of members that serve. Most servers handle many requests at once. Write their number of threads or workers as `concurrency`. Until then a missed target gets no other advice, and a comparison of numbers of members is inconclusive. Stating `concurrency: 1` ends the warning too.',
     served('', ', service: 20ms', ANSWERED),
     served(', concurrency: 8', ', service: 20ms', ANSWERED),
   ),
@@ -61,9 +61,9 @@ export const defaultPages: readonly CodePage[] = [
   ),
   warningPage(
     'S361',
-    'remark',
+    'doubt',
     'a price of outages without a service',
-    'One number for `per-outage-hour` prices the outages of the main service. This file has no target or workload that names one, and several services that nothing depends on. So their order decides. Write the price by service.',
+    'One number for `per-outage-hour` prices the outages of the main service. This file has no target or workload that names one, and several services that nothing depends on. So their order would decide, and `nines compare` refuses to rank such variants or to judge their cost. Write the price by service.',
     priced('1000'),
     priced('{ shop: 1000 }'),
   ),

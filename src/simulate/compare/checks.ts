@@ -1,8 +1,10 @@
+import { shellCommand } from '../../base/diagnostics/index.js'
 import {
   asWritten,
   type Decision,
   decide,
   type ExpectationResult,
+  judge,
   judgedTarget,
   type Note,
   type VerdictDoubt,
@@ -23,21 +25,38 @@ export interface Check {
 export function checksOf(
   input: ComparisonInput,
   variants: readonly Variant[],
-  hasBaseline: boolean,
-): { readonly checks: Check[]; readonly notes: Note[] } {
+  { against, save }: { readonly against?: unknown; readonly save?: string },
+): { readonly checks: Check[]; readonly unchecked: ExpectationResult[]; readonly notes: Note[] } {
   const { files, request } = input
+  const hasBaseline = against !== undefined
   const written = new Map(variants.flatMap(({ scenario }) => scenario.differences ?? []).map(one => [one.text, one]))
   const patches = [BASE, ...files.flatMap(({ original }) => patchesOf(original).map(({ name }) => name))]
-  const whyNot = ({ variants: names }: DifferenceExpectation): string | null => {
-    if (names.length < 2 && !hasBaseline && request.reference === undefined)
-      return 'it needs a baseline or a reference; --baseline and --reference name one'
-    const takesPart = (name: string): boolean =>
-      request.balancers === undefined && variants.some(variant => variant.name === name)
-    const absent = names.find(name => patches.includes(name) && !takesPart(name))
-    return absent === undefined ? null : `the file's variant ${absent} takes no part`
+  const lacksPartner = ({ variants: names }: DifferenceExpectation): boolean =>
+    names.length < 2 && !hasBaseline && request.reference === undefined
+  const takesPart = (name: string): boolean =>
+    request.balancers === undefined && variants.some(variant => variant.name === name)
+  const absentFrom = ({ variants: names }: DifferenceExpectation): string | undefined =>
+    names.find(name => patches.includes(name) && !takesPart(name))
+  const whyNot = (one: DifferenceExpectation): string | null => {
+    if (absentFrom(one) !== undefined) return `the file's variant ${absentFrom(one)} takes no part`
+    const [{ name }] = variants
+    const reference =
+      variants.length > 1 && request.target === undefined ? `\`${shellCommand(['--reference', name])}\` or ` : ''
+    return lacksPartner(one) ? `it has nothing to compare with; add ${reference}\`--baseline FILE\`` : null
   }
+  // A command that saves a baseline prepares the check, and `--target` takes no reference.
+  const isOpen = (one: DifferenceExpectation): boolean =>
+    lacksPartner(one) && absentFrom(one) === undefined && (save ?? request.target) === undefined
+  const unchecked = [...written.values()].filter(isOpen).map(one => {
+    const { asWritten: _, ...result } = judge({ ...one, name: one.text }, null, {
+      unit: metricNamed(one.metric).unit,
+      trials: 0,
+      why: whyNot(one)!,
+    })
+    return result
+  })
   const notes = [...written.values()].flatMap((one): Note[] => {
-    const why = whyNot(one)
+    const why = isOpen(one) ? null : whyNot(one)
     return why === null ? [] : [{ code: 'R431', severity: 'note', message: `\`${one.text}\` was not checked: ${why}` }]
   })
   const typed = (request.expect ?? []).map(text =>
@@ -49,7 +68,7 @@ export function checksOf(
     expectation,
     named: expectation.variants.map(name => variantNamed(variants, name)),
   }))
-  return { checks, notes }
+  return { checks, unchecked, notes }
 }
 
 /** The verdict on one difference. */

@@ -1,7 +1,7 @@
 import { confirm, type Estimate, getsShare, type Verdict } from '../../results/index.js'
 import type { ComparisonDesign } from './design.js'
 import { failedShareOf } from './failed-requests.js'
-import { priceOf, type SelectionState } from './selection-state.js'
+import { lacksPrice, priceOf, type SelectionState } from './selection-state.js'
 
 /** By variant; null where one has no figure. */
 export type Estimates = readonly (Estimate | null)[]
@@ -17,7 +17,7 @@ interface Conclusion {
 }
 
 /**
- * @param lacksFigure whether a variant has no figure, or no counterpart in the baseline
+ * @param lacksFigure whether a variant has no figure that could decide, or no counterpart in the baseline
  * @param unchecked for each variant, whether a target of its file was not checked
  */
 export function conclude(
@@ -62,15 +62,19 @@ function chooseCheapest(
   const compare = betterFirst(design, estimates)
   // Without prices, the variant that does less is taken to be cheaper.
   const order = [...runs.keys()].sort(
-    (a, b) => priceOf(design, a) - priceOf(design, b) || (runs[a].cost ? compare(a, b) : compare(b, a)),
+    (a, b) =>
+      priceOf(design, a) - priceOf(design, b) ||
+      (runs.some(({ cost }) => cost !== null) ? compare(a, b) : compare(b, a)),
   )
   // A comparison knows no share of the ranges, so with `certainty` it cannot decide a --target.
   const certainty = getsShare(by)
     ? runs.find(({ scenario }) => scenario.certainty !== undefined)?.scenario.certainty
     : undefined
   const meets = selection.meets.map(verdict => verdict && confirm(verdict, { certainty }))
-  const open = certainty === undefined ? selection.open : order
-  const best = order.find(v => meets[v] === 'pass')
+  const passing = order.filter(v => meets[v] === 'pass')
+  const best = passing.find(v => !lacksPrice(design, v)) ?? passing.at(0)
+  const mayBeCheaper = passing.filter(v => v !== best && lacksPrice(design, v))
+  const open = certainty === undefined ? [...selection.open, ...mayBeCheaper] : order
   const decided = best === undefined ? 'fail' : 'pass'
   return { verdict: lacksEvidence || open.length > 0 ? 'unknown' : decided, order, best, open, meets }
 }

@@ -31,8 +31,9 @@ const SAME_COST = 0.01
 export function breakEvenOf({ runs, by: { metric, subject } }: ComparisonDesign): number | null {
   const [{ scenario }] = runs
   const priced = outagePrices(scenario).find(({ s }) => scenario.services[s].id === subject)
+  if (runs.some(({ cost }) => cost === null)) return null
   if (priced === undefined || (metric !== 'availability' && metric !== 'downtime')) return null
-  const costs = runs.map(({ cost }) => cost?.running ?? 0).sort((a, b) => a - b)
+  const costs = runs.map(({ cost }) => cost!.running).sort((a, b) => a - b)
   const steps = costs.slice(1).map((cost, i) => cost - costs[i])
   if (steps.length === 0 || steps.some((step, i) => step <= SAME_COST * costs[i])) return null
   return (Math.min(...steps) / priced.price) * (metric === 'downtime' ? countedYear(scenario, priced.s) : 1)
@@ -49,7 +50,7 @@ export function costsOf(
   reference: number | null,
 ): (VariantCost | null)[] {
   const { runs, rules, by, availability } = design
-  if (runs[0].cost === null) return runs.map(() => null)
+  if (runs.some(({ cost }) => cost === null)) return runs.map(() => null)
   const running = runs.map(({ cost }) => cost!.running)
   const metric = estimatesOf(isAbout(by.metric, 'cost') ? availability : by)
   const dominates = (a: number, b: number): boolean => {

@@ -1,8 +1,17 @@
 /** What decides a comparison, though no variant states it. */
 import { isAbout, type Note, needsRequests } from '../../results/index.js'
-import { asReceived, hashesKeys, keepsKeys, type Measure, type Scenario, type Service } from '../../scenario/index.js'
+import {
+  asReceived,
+  hashesKeys,
+  isStated,
+  keepsKeys,
+  type Measure,
+  type Scenario,
+  type Service,
+} from '../../scenario/index.js'
 import {
   capacityNotes,
+  findOverloadByDefault,
   firstLeaderNotes,
   limitNotes,
   panicNotes,
@@ -94,6 +103,23 @@ function onDefaults(runs: readonly VariantRun[], by: Measure, tallies: ReadonlyM
     if (notes.length > 0) return notes.map(note => ({ ...note, message: `in ${name}, ${note.message}` }))
   }
   return []
+}
+
+/** Whether variants add members to a service that lacks capacity only because none of them states its `concurrency`. */
+export function buysMissingConcurrency(
+  { runs, by, question }: ComparisonDesign,
+  tallies: ReadonlyMap<number, Tally>,
+): boolean {
+  if (question !== 'ranking' && question !== 'target') return false
+  if (!needsRequests(by)) return false
+  const scenarios = runs.map(({ scenario }) => scenario)
+  return [...tallies.values()].some(({ study }) => {
+    const id = findOverloadByDefault(study, [by.subject])
+    if (id === undefined) return false
+    const isStatedIn = (one: Scenario): boolean =>
+      isStated(one, id, 'concurrency') || serviceIn(one, id)?.concurrency !== 1
+    return !scenarios.some(isStatedIn) && differ(scenarios, one => `${serviceIn(one, id)!.members.length}`)
+  })
 }
 
 /** Hashing pays only where a member keeps something for a key. Otherwise a comparison of policies sees only its cost. */

@@ -16,6 +16,7 @@ import {
   type Baseline,
   type ComparedAxis,
   type CompareResult,
+  type ExpectationResult,
   isAboutData,
   isOfWorkload,
   NEGLIGIBLE_SHARE,
@@ -43,6 +44,7 @@ import { notesOnKeys, samplingNote, withSampling } from './balancer-traffic.js'
 import { earlierVariants } from './baseline.js'
 import { blamedMeasure } from './causes.js'
 import { type Check, checksOf } from './checks.js'
+import { costNotes } from './cost-notes.js'
 import { decidingMeasure, topServices } from './default-metric.js'
 import { needsSampling } from './many-requests.js'
 import {
@@ -85,6 +87,8 @@ export interface ComparisonDesign {
   readonly requests: RequestMeasures | null
   /** The targets on differences, from the files and from `--expect`. */
   readonly checks: readonly Check[]
+  /** Those of the files that have nothing to compare with. They are inconclusive. */
+  readonly unchecked: readonly ExpectationResult[]
   readonly rules: Rules
   /** Index of the reference that the user chose, or null. */
   readonly reference: number | null
@@ -133,6 +137,7 @@ export function designOfOne(
     seed: request.seed,
     by,
     checks: [],
+    unchecked: [],
     rules: { sign: 1, matters: null, negligible: 0, sequential: false, looks: 1, enough: 0 },
     stored: {},
     simulate: true,
@@ -165,7 +170,7 @@ function designWith(
   const choice = decidingMeasure(input, scenarios, usesBaseline && !input.request.balancers ? 'never' : 'balancers')
   const by = choice.by
   const otherwise = usesBaseline ? null : choice.otherwise
-  const { checks, notes } = checksOf(input, writtenVariants, stored.against !== undefined)
+  const { checks, unchecked, notes } = checksOf(input, writtenVariants, stored)
   const askedMeasures = [by, ...checks.map(({ expectation }) => expectation)]
   const subjects = askedMeasures.map(({ subject }) => subject)
   const variants = writtenVariants.map(variant => ({ ...variant, scenario: withReads(variant.scenario, subjects) }))
@@ -232,6 +237,7 @@ function designWith(
     blamed,
     requests,
     checks,
+    unchecked,
     rules,
     trials,
     range: isSearched && between ? searchedRange(runs, trials!, between, runAgain) : null,
@@ -246,7 +252,7 @@ function designWith(
     notes: [
       ...choice.notes,
       ...notes,
-      ...costNotes(variants, question),
+      ...costNotes(variants, question, askedMeasures),
       ...(noteOnSampling ? [noteOnSampling] : []),
       ...(isSampledUnasked ? [SAMPLED_UNASKED] : []),
       ...(needsRequests(by) ? [...notesOnKeys(variants, by), ...noteMissingWeights(variants)] : []),
@@ -369,18 +375,4 @@ function readMatters(text: string, by: Measure, scenario: Scenario): number {
       : accepted('--matters', by, readAmount(metricNamed(by.metric), text))
   if (value > 0) return value
   throw new CannotCompare('--matters must be above zero', 'leave it out to look for any difference')
-}
-
-function costNotes(variants: readonly Variant[], question: ComparisonDesign['question']): Note[] {
-  const currencies = new Set(variants.flatMap(({ scenario }) => scenario.costs?.currency ?? []))
-  if (currencies.size > 1)
-    throw new CannotCompare(`the variants have different currencies: ${[...currencies].join(', ')}`)
-  const unpriced = variants.find(({ scenario }) => scenario.costs === undefined)
-  if (unpriced === undefined || (currencies.size === 0 && question !== 'target')) return []
-  const instead =
-    question === 'target'
-      ? 'the cheapest variant is the one with the fewest nodes, and then the smallest margin'
-      : 'costs are left out'
-  const message = `${currencies.size === 0 ? 'the scenario' : unpriced.name} has no \`costs\`, so ${instead}`
-  return [{ code: 'R435', severity: 'note', message }]
 }

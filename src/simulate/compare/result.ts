@@ -16,7 +16,7 @@ import { differingKeys } from '../../scenario/variants/index.js'
 import type { StudyTrials } from '../study/index.js'
 import { conclude, type Estimates } from './conclusion.js'
 import { breakEvenOf, costsOf } from './costs.js'
-import { decidingNotesOf } from './deciding-notes.js'
+import { buysMissingConcurrency, decidingNotesOf } from './deciding-notes.js'
 import type { ComparisonDesign } from './design.js'
 import { differenceBetween } from './evidence.js'
 import { boundsOf } from './failed-requests.js'
@@ -65,7 +65,9 @@ export function resultOf(
   const unchecked = runs.map(({ targets }, v) =>
     targets.some((one, t) => !one.isMeasured && simulated.targets[v][t].observed === null),
   )
-  const { verdict, order, best, open, meets } = conclude(design, selection, estimates, blind.length > 0, unchecked)
+  const lacksFigure = blind.length > 0 || buysMissingConcurrency(design, tallies)
+  const { verdict, order, best, open, meets } = conclude(design, selection, estimates, lacksFigure, unchecked)
+  const expectations = [...selection.expectations, ...design.unchecked]
   const ties = tieNotes(design, selection, estimates)
   const isInDoubt = ties.length > 0 || unchecked.includes(true)
   const isTraced = timelines && question !== 'curve' && ending.stopped !== 'interrupted'
@@ -85,7 +87,7 @@ export function resultOf(
     ...(availability && { service: availability.subject }),
     ...(hours && { serviceHours: hours }),
     ...(design.blamed && { causesOf: described(design.blamed, runs[0].scenario) }),
-    verdict: worst([verdict, isInDoubt ? 'unknown' : 'pass', ...selection.expectations.map(one => one.verdict)]),
+    verdict: worst([verdict, isInDoubt ? 'unknown' : 'pass', ...expectations.map(one => one.verdict)]),
     stopped: ending.stopped,
     best: best === undefined ? null : runs[best].name,
     tied: selection.tied.map(v => runs[v].name),
@@ -97,7 +99,7 @@ export function resultOf(
     ...(design.target !== null && { targetValue: design.target }),
     axes: design.axes,
     variants,
-    expectations: selection.expectations,
+    expectations,
     notes: [
       ...scenarioWarnings(design.input.problems),
       ...notesOf(design, selection, best, blindNames),

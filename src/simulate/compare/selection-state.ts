@@ -207,9 +207,13 @@ export function restsOnSideRuns(
   return all.every(({ needsTrials }) => !needsTrials) && all.some(({ forced }) => forced !== null)
 }
 
-/** Without prices, the number of nodes stands for the cost. */
-export const priceOf = ({ runs }: ComparisonDesign, v: number): number =>
-  runs[v].cost?.running ?? runs[v].scenario.nodes.length
+/** Whether other variants have a price, and this one has none. */
+export const lacksPrice = ({ runs }: ComparisonDesign, v: number): boolean =>
+  runs[v].cost === null && runs.some(({ cost }) => cost !== null)
+
+/** Without any prices, the number of nodes stands for the cost. A price that is missing may be as low as nothing. */
+export const priceOf = (design: ComparisonDesign, v: number): number =>
+  design.runs[v].cost?.running ?? (lacksPrice(design, v) ? 0 : design.runs[v].scenario.nodes.length)
 
 /** Only variants that might be cheaper than one that meets the target need a verdict. */
 function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' | 'open' | 'wanted' | 'limits'> {
@@ -221,7 +225,8 @@ function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' |
     return decide({ unit: 'count', op: rules.sign > 0 ? '<=' : '>=', threshold: target! }, { interval, doubts })
   })
   const meets = decisions.map(({ verdict }) => verdict)
-  const least = Math.min(...meets.flatMap((verdict, v) => (verdict === 'pass' ? [priceOf(design, v)] : [])))
+  const priced = [...meets.keys()].filter(v => meets[v] === 'pass' && !lacksPrice(design, v))
+  const least = Math.min(...priced.map(v => priceOf(design, v)))
   // Without costs the price is the number of nodes, which many variants share, so those all get a verdict.
   const mayWin = (v: number): boolean => priceOf(design, v) < least || (priceOf(design, v) === least && !runs[v].cost)
   const open = [...meets.keys()].filter(v => meets[v] === 'unknown' && mayWin(v))

@@ -39,7 +39,7 @@ export interface VariantRun extends Variant, Omit<ComparedSide, 'scenario'> {
   readonly simulated: Scenario
   /** The measures that get trials if no formula gives them. The others are only observed in those trials. */
   readonly needed: readonly Measure[]
-  /** Null unless all variants have prices. */
+  /** Null if it has no prices. Only `--target` uses them if another variant has none. */
   readonly cost: RunningCost | null
   /** The targets of its file. */
   readonly targets: readonly VariantTarget[]
@@ -98,7 +98,8 @@ export function variantRunOf(
         : new Evidence(estimator, formula?.exact ? formula.value : null, digest),
     )
   }
-  const cost = evidence.has('cost') ? runningCost(model()) : null
+  const cost =
+    evidence.has('cost') || (request.target !== undefined && variant.scenario.costs) ? runningCost(model()) : null
   const targets = variant.scenario.expectations.map(target => ({
     target,
     isMeasured: isMeasurable(target),

@@ -8,6 +8,7 @@ import {
   holdsData,
   isProtocol,
   type PodSet,
+  rollingLimits,
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
@@ -151,17 +152,38 @@ function commonSettings(scenario: Scenario, service: Service, set: PodSet): Sett
   return [...[...probe, ...moreReplicas(scenario, service, set)].map(change => settingOf(set, change)), start]
 }
 
-function moreReplicas({ domains }: Scenario, service: Service, { kind, replicas }: PodSet): PodChange[] {
+/** Whether so many pods take every node, so that a rollout cannot start a new one before it ends an old one. */
+function leavesNoRoom({ kubernetes }: Scenario, set: PodSet, count: number): boolean {
+  const { antiAffinity, hosts, rolling } = set
+  const isRolled = kubernetes!.orders.some(
+    ({ order }) => order.kind === 'rollout' && kubernetes!.sets[order.set] === set,
+  )
+  return (
+    isRolled &&
+    antiAffinity &&
+    count >= hosts.length &&
+    rolling !== null &&
+    rollingLimits(rolling, count).unavailable === 0
+  )
+}
+
+function moreReplicas(scenario: Scenario, service: Service, set: PodSet): PodChange[] {
+  const { domains } = scenario
+  const { kind, replicas } = set
   const { id, redundancy } = service
   const stateful = hasData(service, kind)
   if (isProtocol(redundancy)) return []
-  const running = (count: number, remark = '', further: ScenarioEdit[] = []): PodChange => ({
-    kind: 'members',
-    keys: { replicas: `${count}` },
-    further,
-    text: `Run % with ${count} replicas instead of ${replicas}${remark}`,
-    general: `Add replicas to %${remark}`,
-  })
+  const running = (count: number, remark = '', further: ScenarioEdit[] = []): PodChange => {
+    const isFull = leavesNoRoom(scenario, set, count)
+    const rest = `${isFull ? ' and max-unavailable: 1' : ''}${remark}`
+    return {
+      kind: 'members',
+      keys: { replicas: `${count}`, ...(isFull && { 'max-unavailable': '1' }) },
+      further,
+      text: `Run % with ${count} replicas instead of ${replicas}${rest}`,
+      general: `Add replicas to %${rest}`,
+    }
+  }
   if (stateful && hasBareMembers(service)) {
     if (hasPlainQuorum(service)) {
       return [

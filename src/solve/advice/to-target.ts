@@ -299,7 +299,16 @@ function lessened(causes: readonly Blame[], { remedy, judged }: Piece<Judged>, b
 
 const costOf = (scenario: Scenario): number => (scenario.costs && runningCost(new Model(scenario))?.running) ?? 0
 
-/** What no judge sees: guarantees on data, the size of a quorum, and a limit on the time without a soft dependency. */
+/** The doubts about a drain, a rollout or a restart that does not end in time, and so costs less than it should. */
+const OF_STALLS = ['S320', 'S324', 'S340']
+
+const countStalls = ({ doubts = [] }: Scenario): number =>
+  doubts.filter(({ code, services }) => OF_STALLS.includes(code) && services?.length !== 0).length
+
+/**
+ * What no judge sees: guarantees on data, the size of a quorum, a limit on the time without a soft dependency, and
+ * whether operations still end.
+ */
 export function isSafe(after: Scenario, before: Scenario): boolean {
   const overgrows = before.services.some(
     (service, s) =>
@@ -310,7 +319,8 @@ export function isSafe(after: Scenario, before: Scenario): boolean {
   const degrades = before.expectations.some(
     ({ metric, subject }) => metric === 'degraded' && softIn(after, subject) > softIn(before, subject),
   )
-  return !overgrows && !degrades && !weakensData(after, before)
+  const stalls = countStalls(after) > countStalls(before)
+  return !overgrows && !degrades && !stalls && !weakensData(after, before)
 }
 
 export function advisedChange({ judged, ...described }: Omit<Piece<Judged>, 'remedy'>): AdvisedChange {

@@ -101,11 +101,11 @@ it('a difference of sampled traffic allows for the errors of both samples', asyn
   expect([low < 9 / 729 - 1 / 721, high > 9 / 729 - 1 / 721]).toEqual([true, true])
 })
 
-it('an expectation that needs a baseline is named when there is none', async () => {
-  const { expectations, notes } = await compared(server('expect: ["difference(downtime(shop)) <= 0s"]'), {
+it('an expectation that needs a baseline is inconclusive when there is none', async () => {
+  const { expectations, verdict } = await compared(server('expect: ["difference(downtime(shop)) <= 0s"]'), {
     vary: ['mttr=1h,2h'],
   })
-  expect([expectations, notes[0].code]).toEqual([[], 'R431'])
+  expect([expectations[0].verdict, verdict]).toEqual(['unknown', 'unknown'])
 })
 
 it('a baseline has metrics that were not asked for', async () => {

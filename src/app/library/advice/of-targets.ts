@@ -9,7 +9,16 @@ import {
   isJudgedByRuns,
   type RunResult,
 } from '../../../results/index.js'
-import { type Draft, type Scenario, sendsAgain, stormOf } from '../../../scenario/index.js'
+import {
+  calledBy,
+  countServing,
+  type Draft,
+  isStated,
+  offeredLoad,
+  type Scenario,
+  sendsAgain,
+  stormOf,
+} from '../../../scenario/index.js'
 import { mergedHistogram, type StudyTrials, subjectOf } from '../../../simulate/study/index.js'
 import {
   adviceByShares,
@@ -75,6 +84,11 @@ async function adviceFor(
   }
   const allowed = isLatency ? 1 - scenario.expectations[t].quantile : threshold
   if (draft === null) return { ...noAdvice(goal.target, NO_FILE), target: allowed, metric }
+  const unstated = lackingConcurrency(result, scenario, goal.s)
+  if (unstated !== undefined) {
+    const why = `first state the \`concurrency\` of ${unstated}, such as \`concurrency: 100\`; its default of 1 decides this figure`
+    return { ...noAdvice(goal.target, why), target: allowed, metric }
+  }
   const file = { draft, scenario }
   const measure = scenario.expectations[t]
   const comparison = await RoughComparison.start(scenario, measure, run, share)
@@ -135,6 +149,18 @@ async function adviceFor(
     steps: inShares(whole.steps, steps),
     alternatives: inShares(whole.alternatives, alternatives),
   }
+}
+
+/** More members would make up for a default that hardly any server has. This is the busiest service behind `s` with it. */
+function lackingConcurrency({ notes }: RunResult, scenario: Scenario, s: number): string | undefined {
+  if (!notes.some(({ code }) => code === 'R544')) return undefined
+  const { services } = scenario
+  const loadOf = (n: number): number => offeredLoad(scenario, n) / countServing(services[n])
+  const [busiest] = calledBy(scenario, s)
+    .filter(n => services[n].members.length > 0 && services[n].concurrency === 1)
+    .filter(n => !isStated(scenario, services[n].id, 'concurrency'))
+    .sort((a, b) => loadOf(b) - loadOf(a))
+  return services[busiest]?.id
 }
 
 /** The changes that a whole run has confirmed. */

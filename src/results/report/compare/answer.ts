@@ -57,8 +57,12 @@ export function quietAnswer(result: CompareResult): string {
   const warnings = notesBeside(result).flatMap(({ code, message }) =>
     ['R442', 'R548'].includes(code) ? [message] : [],
   )
-  return [plainOf(answerOf(result)), ...warnings].join('; ')
+  const unchecked = result.expectations.filter(isUnchecked).map(({ text, why }) => `${text}: ${why}`)
+  return [plainOf(answerOf(result)), ...warnings, ...unchecked.slice(0, 1)].join('; ')
 }
+
+/** Whether a target on a difference had no pair of variants. One that was checked has the pair as its name. */
+export const isUnchecked = ({ name, text }: CompareResult['expectations'][number]): boolean => name === text
 
 /** The notes without the one that the answer states itself. */
 export const notesBeside = (result: CompareResult): readonly Note[] =>

@@ -8,7 +8,7 @@ import { toText } from '../document/to-text.js'
 import { ASSUMED, decisive } from '../format/expectation.js'
 import { counted } from '../format/numbers.js'
 import { duringText, hoursLines } from '../format/service-hours.js'
-import { answerOf, notesBeside, quietAnswer, shownVerdict } from './answer.js'
+import { answerOf, isUnchecked, notesBeside, quietAnswer, shownVerdict } from './answer.js'
 import { areCausesOfMetric, causeFacts, causeTable } from './causes.js'
 import { crossingLines } from './crossing.js'
 import { addCurve, addGrid } from './curve-text.js'
@@ -65,7 +65,7 @@ export function renderCompareMarkdown(result: CompareResult, quiet = false): str
   const remark =
     e === undefined
       ? (briefNotes(notesBeside(result), result.verdict)[0]?.message ?? boundsOf(result)[0] ?? '')
-      : `${e.verdict}: ${targetText(e)}; ${e.name} is ${observedDifference(e)}`
+      : `${e.verdict}: ${targetText(e)}; ${isUnchecked(e) ? e.why : `${e.name} is ${observedDifference(e)}`}`
   const table = tableOf(result, mainTable(result), false)
   return toShortMarkdown(
     { verdict: shownVerdict(result), name: result.name, answer, placeholders: result.placeholders },
@@ -83,7 +83,7 @@ export function compareReport(result: CompareResult, format: ReportFormat, varia
     ...e,
     text: targetText(e),
     name: '',
-    value: `${e.name}: ${observedDifference(e)}`,
+    value: isUnchecked(e) ? e.why : `${e.name}: ${observedDifference(e)}`,
     why: '',
   }))
   return {

@@ -36,6 +36,16 @@ function queueNotes(study: StudyTrials, reached: readonly number[]): Note[] {
   return [{ code: 'R549', severity: 'warning', message }]
 }
 
+/** The `concurrency` that the drafts of an import begin with. */
+const STARTING_CONCURRENCY = 100
+
+/** The id of the first service that the default `concurrency` overloads, among those that some requests reach. */
+export function findOverloadByDefault(study: StudyTrials, subjects: readonly string[]): string | undefined {
+  const { scenario } = study.plan
+  const reached = subjects.flatMap(subject => [...servicesRequested(scenario, subject)])
+  return scenario.services[reached.find(s => concurrencyNotes(study, scenario, [s]).length > 0) ?? -1]?.id
+}
+
 /** The first service that the default `concurrency` overloads, among those that the requests in question reach. */
 function concurrencyNotes(
   { trials }: Pick<StudyTrials, 'trials'>,
@@ -55,7 +65,7 @@ function concurrencyNotes(
     const load = Math.max(offeredLoad(scenario, s), measured)
     if (load < capacity && measured <= ((1 + BUSY_SHARE) / 2) * capacity) continue
     const need = load > capacity ? `needs ${Number(load.toPrecision(2))} at once` : 'keeps it busy'
-    const message = `${id} states no \`concurrency\`, so it handles ${capacity === 1 ? 'one request' : `${capacity} requests`} at once, one for each member that serves; its load ${need}, and that decides these figures`
+    const message = `${id} states no \`concurrency\`, so it handles ${capacity === 1 ? 'one request' : `${capacity} requests`} at once, one for each member that serves; its load ${need}, and that decides these figures; write yours, such as \`concurrency: ${STARTING_CONCURRENCY}\``
     return [{ code: 'R544', severity: 'warning', message }]
   }
   return []
