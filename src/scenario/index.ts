@@ -71,7 +71,7 @@ export {
   serviceStruck,
   silencesMember,
 } from './faults/fault-kinds.js'
-export { type FaultTime, prolonged, timeOfAll, timeOfFault } from './faults/fault-time.js'
+export { type FaultTime, prolonged, timeOfAll, timeOfFault, timeOfOrders } from './faults/fault-time.js'
 export { nodesInside } from './faults/nodes-inside.js'
 export { timetablesOf } from './faults/operations.js'
 export { meanWorkOf, type RepairLoad, repairLoadsOf } from './faults/repair-loads.js'

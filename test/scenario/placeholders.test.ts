@@ -75,10 +75,10 @@ it('gives no variant and no advice a pass that placeholders decide', async () =>
   const { json } = folder({ 'a.yaml': fileOf(SERIES, 'availability(s) >= 99.95%') })
   const { variants } = await json('compare a.yaml --vary nodes.a.mttr=1m,20m --target 99.95%')
   // 1 and 20 minutes give 1.2e-4 and 4.3e-4, and with worse guesses 4.3e-4 and 1.1e-3.
-  expect(variants.map(({ meets, targets }) => [meets, targets[0].verdict])).toEqual([
-    ['pass', 'pass'],
-    ['unknown', 'unknown'],
-  ])
+  expect(Object.fromEntries(variants.map(({ name, meets, targets }) => [name, [meets, targets[0].verdict]]))).toEqual({
+    'mttr=1m': ['pass', 'pass'],
+    'mttr=20m': ['unknown', 'unknown'],
+  })
   const { steps, alternatives } = (await json('solve a.yaml')).services[0].advice
   for (const { meets, edits } of [...steps, ...alternatives].filter(({ meets }) => meets)) {
     const { draft } = loadScenario(fileOf(SERIES, 'availability(s) >= 99.95%'), 'a.yaml')

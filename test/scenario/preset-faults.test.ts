@@ -50,8 +50,8 @@ describe('a fault that a preset does not model', () => {
   const stall = 'for: 5s, disk-stall: db-1'
 
   it.each(['zookeeper: {}', 'cassandra: {}'])('opens the targets that depend on %s, and no other', async protocol => {
-    // A stall through the rest of the trial could cost more than the 90% that the targets allow.
-    const text = textOf(protocol, stall.replace('5s', '1h'))
+    // The stall takes a twelfth of the trial, and is not known to cost less.
+    const text = textOf(protocol, stall).replaceAll('>= 10%', '>= 95%')
     const { expectations, services } = await runText(text, { trials: 2 })
     expect(expectations.map(({ verdict }) => verdict)).toEqual(['unknown', 'unknown', 'pass'])
     expect(expectations[1].why).toContain('does not model disk-stall (f)')

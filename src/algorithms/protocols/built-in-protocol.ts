@@ -76,8 +76,8 @@ export interface ConfigWarning {
   readonly at?: string
   readonly message: Phrase
   readonly help?: readonly Phrase[]
-  /** Present if it can lose acknowledged writes. Only `nines check` finds those, so no target on them passes. */
-  readonly losesWrites?: true
+  /** Present if it can lose acknowledged writes. Only `nines check` finds those, so no target on them passes, unless the setting `at` has this value. */
+  readonly losesWrites?: { readonly unless: string }
   /** Other settings and orders that play a part. */
   readonly beside?: readonly { readonly setting?: string; readonly order?: string; readonly text: Phrase }[]
   /** A word that fixes it, and what the word does. */

@@ -1,7 +1,9 @@
 /** How much of the time a fault can take. That bounds its harm where nothing models what it does. */
+
 import { type Distribution, mean, quantile, variance } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import type { FailureMode, Fault, Scenario } from '../scenario.js'
+import type { PodSet } from '../services/kubernetes.js'
 import { rateOf } from './calendar.js'
 import { lengthOfRepair, nodesStruck } from './fault-kinds.js'
 import { nodesInside } from './nodes-inside.js'
@@ -52,6 +54,21 @@ export function timeOfFault(scenario: Scenario, fault: Fault): FaultTime {
         : hits.probability * nodesStruck(scenario, effect, nodesInside(scenario)).length
   const stepped = effect.kind === 'clock-step' ? Math.abs(effect.by) : 0
   return prolonged({ ...time, rate: time.rate * probability * victims }, stepped)
+}
+
+/** The time of the drains and rollouts of a set, if each of its steps took the longest that a pod may need to end and start. */
+export function timeOfOrders({ kubernetes, nodes, horizon }: Scenario, set: PodSet): FaultTime {
+  const { process } = nodes[set.slots[0]]
+  const ofPod = set.preStop + set.minReady + (process ? process.grace + mean(process.start) : 0)
+  const times = kubernetes!.orders.flatMap(({ order, times, recurs }): FaultTime[] => {
+    const isDrain = order.kind === 'drain-nodes' && order.nodes.some(n => set.hosts.includes(n))
+    if (!isDrain && (order.kind !== 'rollout' || kubernetes!.sets[order.set] !== set)) return []
+    const ofNode = (n: number): number => (isDrain ? mean(order.down) + mean(nodes[n].boot) + set.replicas * ofPod : 0)
+    const length = isDrain ? sum(order.nodes.map(ofNode)) : set.replicas * ofPod
+    const rate = Math.max(times.filter(time => time < horizon).length / horizon, recurs ? rateOf(recurs) : 0)
+    return [{ rate, mean: length, longest: Infinity, mayKeepHours: true }]
+  })
+  return timeOfAll(times)
 }
 
 export const prolonged = (time: FaultTime, by: number): FaultTime => ({

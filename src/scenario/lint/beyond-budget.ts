@@ -118,9 +118,10 @@ function warnOfLostQuorum(
   // The count of lost writes assumes that a crash keeps the disk.
   for (const { of } of exceeded.filter(forgets)) {
     const { id, redundancy } = of.service
-    const remedy = redundancy.kind === 'vsr' ? 'write `keeps: disk` if they have one' : 'spread them further'
-    const why = `${plain(what)} more members of ${id} down than it tolerates, and they restart without their data; ${remedy}`
-    reading.doubts.push({ code: 'S310', why, services: [id], families: ['lost-data', 'durability'] })
+    const lines =
+      redundancy.kind === 'vsr' ? [{ path: ['services', id, 'protocol', 'vsr', 'keeps'], value: 'disk' }] : undefined
+    const why = `${plain(what)} more members of ${id} down than it tolerates, and they restart without their data${lines ? '' : '; spread them further'}`
+    reading.doubts.push({ code: 'S310', why, services: [id], families: ['lost-data', 'durability'], lines })
   }
   const consequence = forgets(worst)
     ? words(

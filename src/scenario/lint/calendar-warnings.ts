@@ -114,8 +114,8 @@ function warnOfLongRounds(scenario: Scenario, placeOf: (id: string) => Place, wa
   for (const { id, recurs, scope, length } of rounds) {
     if (recurs === undefined || length < recurs.every || length === Infinity) continue
     const message = say`operation ${id} takes ${formatDuration(Math.round(length))} or more, but is due every ${formatDuration(recurs.every)}`
-    const longer = `every: ${printDuration((Math.floor(length / recurs.every) + 1) * recurs.every)}`
-    const help = say`write ${longer}, or shorten a round; each waits for the last one, so the figures have fewer`
-    warn('S340', placeOf(id), message, [help], scope)
+    const value = printDuration((Math.floor(length / recurs.every) + 1) * recurs.every)
+    const help = say`write ${`every: ${value}`}, or shorten a round; each waits for the last one, so the figures have fewer`
+    warn('S340', placeOf(id), message, [help], { ...scope, lines: [{ path: ['operations', id, 'every'], value }] })
   }
 }

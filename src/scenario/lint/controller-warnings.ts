@@ -1,13 +1,16 @@
 import { say, shortListing, words } from '../../base/diagnostics/index.js'
 import { type Distribution, quantile } from '../../base/distributions/index.js'
 import { formatDuration, LONGEST_DURATION } from '../../base/units/index.js'
+import { timeOfOrders } from '../faults/fault-time.js'
 import type { Root } from '../language/root.js'
 import { setEntries } from '../resolve/pods.js'
 import type { Scenario } from '../scenario.js'
 import { isAutoscaled } from '../services/controllers.js'
 import { balancerInUse } from '../services/keeps-log.js'
 import { type Kubernetes, type PodSet, protectedPods, rollingLimits, timeToStart } from '../services/kubernetes.js'
+import { pathOfPods } from '../services/lines.js'
 import { isProtocol } from '../services/service-shape.js'
+import type { DoubtScope } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
 import { scopeOfNodes } from './scope-of-nodes.js'
 import type { Warn } from './warn.js'
@@ -37,6 +40,10 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
     if (value.meant) continue
     const replicas = Math.min(set.replicas, set.autoscaler?.min ?? set.replicas)
     const kept = protectedPods(set, replicas)
+    const stalled = (key: string, value: string): DoubtScope => ({
+      lines: [{ path: [...pathOfPods(set), key], value }],
+      outages: timeOfOrders(scenario, set),
+    })
     if (kept >= replicas) {
       const message = say`the budget of ${name} keeps ${kept} of ${replicas} pods, so a drain never ends`
       const help = say`write ${'disruption-budget: { max-unavailable: 1 }'}, or ${'meant: true'} beside it`
@@ -44,7 +51,10 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
       const drained = kubernetes.orders.flatMap(({ order }) =>
         order.kind === 'drain-nodes' && order.nodes.some(n => set.hosts.includes(n)) ? order.nodes : [],
       )
-      warn('S320', value['disruption-budget']!.place, message, [help], scopeOfNodes(scenario, drained))
+      warn('S320', value['disruption-budget']!.place, message, [help], {
+        ...scopeOfNodes(scenario, drained),
+        ...stalled('disruption-budget', '{ max-unavailable: 1 }'),
+      })
     }
     if (set.kind === 'stateful-set' && !hasPlan) {
       warn('S322', namePlace, say`a pod of ${name} on a lost node is not replaced until the node returns`, [
@@ -64,7 +74,10 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
     if (isStuck(scenario, kubernetes, i)) {
       const message = say`a rollout of ${name} never ends, because no node has room for a new pod`
       const help = say`write ${'max-unavailable: 1'} in ${name}, or add a node`
-      warn('S324', namePlace, message, [help], { services: servicesOnSet(scenario, i) })
+      warn('S324', namePlace, message, [help], {
+        services: servicesOnSet(scenario, i),
+        ...stalled('max-unavailable', '1'),
+      })
     }
     warnOfShortProbe(set, value.start, namePlace, warn)
     if (value.volume?.value === 'zonal') warnOfMissingZones(scenario, i, value.volume.place, warn)

@@ -1,4 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
+import type { ScenarioEdit } from '../../results/index.js'
 import type { RepairNeeds } from '../faults/crews.js'
 import { nodesStruck, serviceStruck } from '../faults/fault-kinds.js'
 import { nodesInside } from '../faults/nodes-inside.js'
@@ -7,7 +8,8 @@ import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
 import { providerFaultId } from '../services/providers.js'
 import type { DoubtScope } from '../shape/reading.js'
-import type { Tree } from '../text/tree.js'
+import { printText } from '../text/print-tree.js'
+import { entryOf, mapTree, type Tree } from '../text/tree.js'
 import { scopeOfNodes } from './scope-of-nodes.js'
 import { statesKey } from './states-key.js'
 import type { Warn } from './warn.js'
@@ -26,7 +28,9 @@ export function warnOfCrews(root: Root, scenario: Scenario, file: Tree, warn: Wa
     if (own.length === 0 && !failsOver) {
       const help = say`write ${`crew: ${crew.id}`} beside the ${'mttr'} of what it repairs, or remove the crew`
       // A crew that only some variants use has not been forgotten.
-      const scope = statesKey(file, 'crew', text => text === crew.id) ? undefined : scopeWithoutCrew(scenario)
+      const scope = statesKey(file, 'crew', text => text === crew.id)
+        ? undefined
+        : { ...scopeWithoutCrew(scenario), ...onEveryRepair(file, crew.id) }
       warn('S350', namePlace, say`nothing waits for the crew ${crew.id}`, [help], scope)
     }
     const load = offeredLoadOf(crew, own)
@@ -37,6 +41,21 @@ export function warnOfCrews(root: Root, scenario: Scenario, file: Tree, warn: Wa
     ])
   }
 }
+
+/** At worst the crew makes every repair that names none. */
+function onEveryRepair(file: Tree, crew: string): DoubtScope {
+  const lines: ScenarioEdit[] = []
+  mapTree(file, (part, path) => {
+    if (path.length > 0 && !OF_PARTS.includes(path[0])) return part
+    const has = (key: string): boolean => entryOf(part, key) !== undefined
+    const isRepaired = has('mttr') || (has('mtbf') && (has('repair') || has('for')))
+    if (isRepaired && !has('crew')) lines.push({ path: [...path, 'crew'], value: printText(crew) })
+    return null
+  })
+  return lines.length === 0 ? {} : { lines, isTried: true }
+}
+
+const OF_PARTS = ['regions', 'zones', 'racks', 'domains', 'nodes', 'faults']
 
 /** The targets that depend on a repair or a manual failover that begins at once. */
 function scopeWithoutCrew(scenario: Scenario): DoubtScope {

@@ -34,7 +34,13 @@ export function warnOfProtocols(
     const at = warning.at === undefined ? place : (body.settings[warning.at]?.place ?? place)
     const { code, message, help = [], losesWrites } = warning
     if (losesWrites)
-      reportWarning(reading, code, at, message, [...help], { services: [entry.name], families: ['lost-data'] })
+      reportWarning(reading, code, at, message, [...help], {
+        services: [entry.name],
+        families: ['lost-data'],
+        lines: [
+          { path: ['services', entry.name, 'protocol', redundancy.kind, warning.at!], value: losesWrites.unless },
+        ],
+      })
     else report(reading, code, at, message, detailsOf(warning, at, body, root), 'warning')
   }
 }

@@ -67,20 +67,25 @@ function warnOfFloor({ service, replication, keys, place, names }: Replicated, f
   const minName = names['min-acks'] ?? 'min-acks'
   const floor = keys?.['min-acks'] ?? null
   // A key that is idle only in some variants has not lost its partner by mistake.
-  const scopeWithout = (partner: string, families: DoubtScope['families']): DoubtScope | undefined =>
+  const scopeWithout = (partner: string, value: string, families: DoubtScope['families']): DoubtScope | undefined =>
     [['services', service.id], ['variants']].some(path => statesKey(valueAt(file, path), partner, text => text !== '1'))
       ? undefined
-      : { services: [service.id], families }
+      : {
+          services: [service.id],
+          families,
+          lines: [{ path: ['services', service.id, 'replication', partner], value }],
+          isTried: true,
+        }
   if (fallBack === undefined) {
     if (floor === null || floor.value === keys?.acks?.value || floor.value === acks) return
     const help = words(`write \`fall-back: 30s\`, or remove \`min-acks\`; a write now waits for ${acks} copies forever`)
     const message = say`${'min-acks'} changes nothing without a ${'fall-back'}`
-    return warn('S373', floor.place, message, [help], scopeWithout('fall-back', OF_DATA))
+    return warn('S373', floor.place, message, [help], scopeWithout('fall-back', '30s', OF_DATA))
   }
   if (acks === 1 && keys?.['fall-back']) {
     const help = words("write `acks: 2` for one replica, because the primary's copy counts too, or remove `fall-back`")
     const message = say`${'fall-back'} changes nothing, because no replica is awaited`
-    return warn('S373', keys['fall-back'].place, message, [help], scopeWithout('acks', OF_DOWNTIME))
+    return warn('S373', keys['fall-back'].place, message, [help], scopeWithout('acks', '2', OF_DOWNTIME))
   }
   const waitsForAll = keys?.acks?.value === 'all' || (acks > 2 && acks === copies)
   if (minAcks > 1 || !waitsForAll) return
@@ -108,7 +113,9 @@ function warnOfQuorums(
   const message = say`the quorums of ${service.id} do not overlap: a write has ${acks} of ${copies} copies, and a read asks ${readFrom}`
   const enough = copies - acks + 1
   const remedy =
-    replication.preset === 'cassandra' ? `read_consistency: ${levelOf(enough, copies)}` : `read-from: ${enough}`
+    replication.preset === 'cassandra'
+      ? `read_consistency: ${levelOf(enough, copies)}`
+      : `read-from: ${enough}`
   warn('S371', (written ?? keys?.acks)?.place ?? place, message, [
     say`a read can miss an acknowledged write; write ${remedy}, or set a target on ${'stale-reads'}`,
   ])
@@ -140,17 +147,18 @@ function warnOfLag({ service, replication, keys, place, names }: Replicated, war
   const lag = quantile(replication.lag, LONG_LAG)
   if (lag <= wait) return
   const key = preset === 'kafka' ? 'replica.lag.time.max.ms' : (names['fall-back'] ?? 'fall-back')
-  const enough = `${key}: ${printDuration(2 * Math.ceil(lag / SECOND) * SECOND)}`
+  const value = printDuration(2 * Math.ceil(lag / SECOND) * SECOND)
+  const path = ['services', service.id, ...(preset === undefined ? ['replication'] : ['protocol', preset]), key]
   const mayStop = minAcks > 1 || refusesStale(service)
   warn(
     'S372',
     (keys?.lag ?? keys?.['fall-back'])?.place ?? place,
     say`the ${'lag'} of ${service.id} can outlast its fall-back of ${formatRounded(wait)}, but the model keeps a late replica in sync`,
     [
-      say`write ${enough}, or model the replication as asynchronous`,
+      say`write ${`${key}: ${value}`}, or model the replication as asynchronous`,
       say`a real replica is dropped each time, and then lacks the latest writes`,
     ],
-    { services: [service.id], families: mayStop ? [...OF_DATA, ...OF_DOWNTIME] : OF_DATA },
+    { services: [service.id], families: mayStop ? [...OF_DATA, ...OF_DOWNTIME] : OF_DATA, lines: [{ path, value }] },
   )
 }
 

@@ -45,6 +45,7 @@ export { judged, overall } from './expectations.js'
 export { rateOfStops } from './failover/leader-rates.js'
 export { outlastingService } from './failover/short-store-outages.js'
 export { formulaFor } from './formula.js'
+export { asOutages } from './gaps/as-outages.js'
 export { type Gap, OF_FAILURES, OF_REQUESTS, sentenceOf, statedBy } from './gaps/gap.js'
 export {
   blameByFormula,

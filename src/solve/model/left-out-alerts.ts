@@ -1,6 +1,6 @@
 /** The alerts that a pager leaves out can only add pages. Those may be false, or come sooner than the simulated ones. */
 import { isAbout } from '../../results/index.js'
-import { type Measure, type Pager, pageWaitsOf, type Scenario } from '../../scenario/index.js'
+import { linesToWrite, type Measure, type Pager, pageWaitsOf, type Scenario } from '../../scenario/index.js'
 
 /** Why the real alerts may give another figure, and on which side. */
 interface LeftOutAlerts {
@@ -16,7 +16,7 @@ export function limitsOfLeftOutAlerts(
 ): LeftOutAlerts[] {
   return (scenario.pagers ?? []).flatMap((pager, p): LeftOutAlerts[] => {
     if (pager.leftOut.length === 0) return []
-    const why = describe(pager)
+    const why = describe(scenario, pager)
     if (isAbout(measure.metric, 'detector'))
       return measure.subject === pager.id ? [{ why, product: measure.metric === 'detection' ? 'better' : 'worse' }] : []
     const isAwaited = behind.includes(pager.service) && pageWaitsOf(scenario).some(({ page }) => page.pager === p)
@@ -24,8 +24,9 @@ export function limitsOfLeftOutAlerts(
   })
 }
 
-function describe({ id, leftOut, config }: Pager): string {
+function describe(scenario: Scenario, { id, leftOut, config }: Pager): string {
   const used = new Set(config.rules.flatMap(({ kind, name }) => (kind === 'alert' ? [name] : [])))
+  const line = { path: ['detectors', id, 'prometheus', 'page'], value: `[${[...used].join(', ')}]` }
   const others = leftOut.length > 1 ? ' and others' : ''
-  return `${id} leaves out the alert ${leftOut[0].name}${others}, which may page too; write \`page: [${[...used].join(', ')}]\` under \`prometheus\` to judge the rest alone`
+  return `${id} leaves out the alert ${leftOut[0].name}${others}, which may page too; ${linesToWrite(scenario, line)} to judge the rest alone`
 }

@@ -85,3 +85,11 @@ it('bounds a promotion beside a partition in solve', async () => {
 faults: { f: { mtbf: 90d, for: 1m, partition: [n-1] } }`
   expect(await verdictOf('solve', text, 'availability(s) >= 99%')).toBe('pass')
 })
+
+// A replica that is 3 s behind lacks 900 writes of 8 KiB, and may lack 128. So a crash lasts its 10 minutes in 9 days.
+it('does not let solve promote a replica of Patroni that is too far behind', async () => {
+  const patroni = lag => `nodes: { n: { count: 2, mtbf: 9d, mttr: 10m }, e: { count: 3 } }
+services: { s: { on: n, protocol: { patroni: { store: e, write-size: 8KiB } }, replication: { writes: 300/s, lag: ${lag} } } }`
+  expect(await verdictOf('solve', patroni('3s'), 'availability(s) >= 99.99%')).toBe('unknown')
+  expect(await verdictOf('solve', patroni('10ms'), 'availability(s) >= 99.99%')).toBe('pass')
+})

@@ -33,7 +33,7 @@ function configWarnings({ keeps, recovery }: VsrConfig, { service }: Group): rea
       at: 'recovery',
       message: say`with ${'recovery: liskov'} late messages from before a crash can make ${service} lose acknowledged operations (safety)`,
       help: [words('write `recovery: crash-vector`, which prevents this')],
-      losesWrites: true,
+      losesWrites: { unless: 'crash-vector' },
     },
   ]
 }

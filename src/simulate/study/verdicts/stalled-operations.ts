@@ -1,7 +1,7 @@
 /** A rollout or a drain that waits forever causes no outage, so the figures lack what it would cost. */
 import { inPercent } from '../../../base/units/index.js'
-import { isStated } from '../../../scenario/index.js'
-import { type Gap, OF_FAILURES } from '../../../solve/model/index.js'
+import { isStated, linesToWrite, pathOfPods, timeOfOrders } from '../../../scenario/index.js'
+import { asOutages, type Gap, OF_FAILURES } from '../../../solve/model/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 
@@ -32,7 +32,8 @@ export function stalledOperationGaps({ plan: { scenario }, trials }: StudyTrials
               service,
               families: OF_FAILURES,
               why: `only ${inPercent(share, 2)}% of the rounds of ${id} end, so the figures lack the others`,
-              remedy: `remove what they wait for, or write \`meant: true\` in the set ${sets[pods.set].id}`,
+              remedy: `remove what they wait for, or ${linesToWrite(scenario, { path: [...pathOfPods(sets[pods.set]), 'meant'], value: 'true' })}`,
+              ...asOutages(scenario, [service], timeOfOrders(scenario, sets[pods.set])),
             },
           ],
     )

@@ -14,6 +14,7 @@ import {
   countServing,
   DEFAULT_QUEUE,
   type FaultEffect,
+  hashesKeys,
   isProtocol,
   isStated,
   isWritten,
@@ -153,6 +154,18 @@ const instances: Finder = ({ plan: { scenario } }, w) => {
   ]
 }
 
+/** Random keys spread evenly over the members. Real ones repeat, and a policy that hashes sends all their requests to one. */
+const keys: Finder = ({ plan: { scenario } }, w) => {
+  const { id, caller, keys, connections, arrivals } = scenario.workloads[w]
+  const isKeyless = (keys ?? connections) === undefined && !(arrivals?.kind === 'replay' && arrivals.keys !== null)
+  if (caller !== undefined || !isKeyless) return []
+  const hashing = [...servicesRequested(scenario, id)].map(s => scenario.services[s]).find(hashesKeys)
+  if (hashing === undefined) return []
+  const lines = [{ path: ['workload', id, 'keys'], value: '{ zipf: { keys: 10000 } }' }]
+  const why = `${id} states no \`keys\`, so no key is popular at the balancer of ${hashing.id}`
+  return [{ id: `${id} keys`, why, ...statedBy(scenario, lines, 'with the popularity of yours') }]
+}
+
 /** The default backlog of nginx and of Node. */
 const STARTING_QUEUE = 511
 
@@ -227,4 +240,4 @@ const serviceTime: Finder = ({ plan: { scenario } }, w) => {
 }
 
 export const unstatedOfRequests: Finder = (study, w) =>
-  [drain, deadAfter, connectOnly, instances, queue, serviceTime].flatMap(find => find(study, w))
+  [drain, deadAfter, connectOnly, instances, keys, queue, serviceTime].flatMap(find => find(study, w))

@@ -6,9 +6,19 @@
  * u = 0.001 of the time.
  */
 
-import { mean } from '../../../base/distributions/index.js'
+import { mean, survival } from '../../../base/distributions/index.js'
 import { expm1, sum } from '../../../base/numerics/index.js'
-import { type Replication, refusesStale, type Service, standbyOf, writtenIndex } from '../../../scenario/index.js'
+import { SECOND } from '../../../base/units/index.js'
+import {
+  peakFactor,
+  type Replication,
+  refusesStale,
+  type Scenario,
+  type Service,
+  standbyOf,
+  writeRateOf,
+  writtenIndex,
+} from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { FailoverDowntime, FailoverEstimate, OmittedCause } from '../failover/failover.js'
 import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
@@ -248,6 +258,16 @@ function timeUntilLastPrimaryReturns({ model, service, fewerThan }: StallContext
 }
 
 /**
+ * The chance that a replica lacks more writes than it may. With n writes in its lag on average, it seldom lacks more than
+ * n + 4√n, which are four standard deviations of a Poisson count. That reaches the limit m at n = (√(m + 4) − 2)².
+ */
+function chanceOfBeingBehind(scenario: Scenario, replication: Replication): number {
+  const root = Math.sqrt(replication.maxLag! + 4) - 2
+  const rate = (writeRateOf(replication) * peakFactor({ ...scenario, ...scenario.withRequests })) / SECOND
+  return rate === 0 ? 0 : survival(replication.lag, (root * root) / rate)
+}
+
+/**
  * The factor on `timeUntilLastPrimaryReturns` where that time is not modelled closely enough for an estimate. It is a
  * heuristic: a margin without derivation.
  */
@@ -272,7 +292,11 @@ function waitForCandidate(context: StallContext, needed: number): StallFigures {
   const reason = 'no member takes over that may lack a write'
   const error = relativeErrorFor(unreadyShare)
   const withMargin = (time: number): number => LAST_PRIMARY_MARGIN * (1 + error) * time
-  if (maxLag !== undefined) return { omitted: { reason, most: withMargin(timeUntilLastPrimaryReturns(context)) } }
+  if (maxLag !== undefined) {
+    // If the replicas are too far behind when the primary is lost, the outage lasts for its whole repair.
+    const whileBehind = chanceOfBeingBehind(model.scenario, replication) * anySilent.probability(probabilities)
+    return { omitted: { reason, most: withMargin(timeUntilLastPrimaryReturns(context)) + whileBehind } }
+  }
   const isStandby = standbyOf(service) !== null
   if (!isStandby && fallBack === undefined) return {}
   // A product may have its own rule against stale members.
