@@ -48,6 +48,8 @@ function isDoubted(path: Path, value: Tree): boolean {
   const key = path.at(-1)!
   if (path.at(-2) === 'mysql') return ['detector', 'promotion', 'manual'].includes(key)
   if (['promotion', 'start', 'boot', 'down', 'lag'].includes(key)) return ZERO.test(flowOf(value))
+  // These two say that a member is drained.
+  if (path.at(-2) === 'restart' && ['pre-stop', 'endpoint-lag'].includes(key)) return true
   if (path[0] === 'network') return key === 'latency'
   return DOUBTED_KEYS.includes(key)
 }

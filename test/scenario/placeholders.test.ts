@@ -109,4 +109,11 @@ services: { s: { on: [a, b, c, d], needs: all } }`
       (await targetOf(`${command} a.yaml`, four('{ uncertain: 200d..1y }'), 'availability(s) >= 99.9%')).verdict,
     ).toBe('pass')
   })
+
+  it('give a variant no pass that most of their values miss', async () => {
+    const { json } = folder({ 'a.yaml': fileOf(four('{ uncertain: 10d..1y }'), 'availability(s) >= 99.9%') })
+    const { variants } = await json('compare a.yaml --vary nodes.*.mttr=5m,1h --target 99.9%')
+    const verdicts = variants.map(({ name, meets, targets }) => [name.slice(-2), [meets, targets[0].verdict]])
+    expect(Object.fromEntries(verdicts)).toEqual({ '5m': ['pass', 'pass'], '1h': ['unknown', 'unknown'] })
+  })
 })

@@ -33,7 +33,7 @@ describe('a scenario for time availability only', () => {
   it('leaves the scenario it is given as it is', () => {
     const copy = structuredClone(whole)
     timeOnly(whole)
-    expect(whole).toEqual(copy)
+    expect(structuredClone(whole)).toEqual(copy)
   })
 
   it.each(['request-availability(buyers) >= 99%', 'latency(buyers, p99) <= 100ms'])(

@@ -62,7 +62,8 @@ describe('slow and lossy links between replicas', () => {
     [KAFKA, '', 'latency: 14s', 0],
     [KAFKA, '', 'latency: 16s', 1],
   ])('add to %s with %j and %j a share of %d', (protocol, fault, link, share) => {
-    expect(addedBy(textFor(protocol, fault, link))).toBeCloseTo(share, 10)
+    // A fault costs at most its half of the trial.
+    expect(addedBy(textFor(protocol, fault, link))).toBeCloseTo(fault === '' ? share : Math.min(share, 0.5), 10)
   })
 
   it('lower the goodput by that share', () => {
@@ -84,10 +85,10 @@ describe('slow and lossy links between replicas', () => {
 })
 
 it.each([
-  ['partition: [worker, master]', 1],
-  ['one-way: { from: master, to: worker-1 }', 1],
-  ['delay: { between: [worker, master], by: 6s }', 1],
-  ['slow: worker-1, factor: 100', 1],
+  ['partition: [worker, master]', 0.5],
+  ['one-way: { from: master, to: worker-1 }', 0.5],
+  ['delay: { between: [worker, master], by: 6s }', 0.5],
+  ['slow: worker-1, factor: 100', 0.5],
   ['delay: { between: [worker, master], by: 1s }', 0],
   ['loss: { between: [worker, master], probability: 10% }', 0],
   // The preset knows a node that is cut from everything.

@@ -40,7 +40,8 @@ describe('a limit of a preset', () => {
   const inTurn = ['for: 1m, crash: [db-2, db-3]', 'for: 2m, crash: db-1']
 
   it.each([
-    ['consul: {}', ['for: 3s, partition: [db-1]'], '', { low: 0.01, high: 1 }],
+    // The partition and the election after it take 3% of the trial.
+    ['consul: {}', ['for: 3s, partition: [db-1]'], '', { low: 0.01, high: expect.closeTo(0.05) }],
     ['consul: {}', ['for: 5s, partition: [db-1]'], '', null],
     ['mongodb: {}', ['for: 1m, partition: [db-1, db-2]'], '', { low: 0, high: 0.02 }],
     ['mongodb: {}', ['for: 1m, partition: [db-1]'], '', null],

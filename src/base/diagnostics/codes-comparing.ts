@@ -4,9 +4,9 @@ import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 export const comparingPages: readonly CodePage[] = [
   notePage(
     'R430',
-    'remark',
+    'doubt',
     'the middle of an uncertain range was used',
-    'A value written as `{ uncertain: 40d..90d }` is not known exactly. This result uses the middle of the range, so its intervals do not contain that uncertainty. In `run` and `solve`, a target on availability or downtime passes only if half of the values meet it too. `nines compare FILE --what-matters` shows how much it changes the metric.',
+    'A value written as `{ uncertain: 40d..90d }` is not known exactly. This result uses the middle of the range, so its intervals do not contain that uncertainty. A target on availability or downtime passes only if half of the values meet it too. `nines compare FILE --what-matters` shows how much it changes the metric.',
   ),
   notePage(
     'R431',
@@ -92,9 +92,9 @@ export const winnerPages: readonly CodePage[] = [
   ),
   notePage(
     'R447',
-    'remark',
+    'doubt',
     'a hashing policy without keys',
-    'A workload without `keys` gives each request a random key. A policy that hashes keys then spreads requests almost like `random`. Real keys repeat, and popular ones overload their member. State them in the workload, as in `keys: { zipf: { keys: 10000 } }`. Give the service a `cache` to see what hashing gains.',
+    'A workload without `keys` gives each request a random key. A policy that hashes keys then spreads requests almost like `random`. Real keys repeat, and popular ones overload their member, so a target must also hold with 10,000 keys of a Zipf distribution. State them in the workload, as in `keys: { zipf: { keys: 10000 } }`. Give the service a `cache` to see what hashing gains.',
   ),
   warningPage(
     'R448',

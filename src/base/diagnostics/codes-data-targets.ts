@@ -15,9 +15,9 @@ const synchronous = (loss: string): string =>
 export const dataTargetPages: readonly CodePage[] = [
   notePage(
     'R487',
-    'remark',
+    'doubt',
     'requests were left out',
-    'A scenario with `replication` and no target on requests runs without them if they are more than 2 million in the `trials` of the file. Availability, lost writes, conflicts and stale reads follow from their rates. The result has no latencies and no failed requests. `--traffic sampled` simulates a sample of the requests, and `--traffic full` all of them.',
+    'A scenario with `replication` and no target on requests runs without them if they are more than 2 million in the `trials` of the file. Availability, lost writes, conflicts and stale reads follow from their rates. The result has no latencies and no failed requests. A target on time stays open if requests must fail even in an idle system, as when their work outlasts their timeout. `--traffic sampled` simulates a sample of the requests, and `--traffic full` all of them.',
     `${replicated}\nworkload: { users: { to: db, arrivals: 200/s } }`,
     replicated,
   ),

@@ -131,7 +131,7 @@ export const presetNotePages: readonly CodePage[] = [
     'R555',
     'doubt',
     'a preset does not model a fault of the scenario',
-    'The product has a timeout or a reaction that its preset lacks, so the results for this service may be too good. A target that this could change is inconclusive. The page of the preset lists its limits. To see the worst case, write the fault as a `partition` or a `crash`.',
+    'The product has a timeout or a reaction that its preset lacks, so the results for this service may be too good. A target on time or requests passes only if it also holds with the fault as a full outage, and one on data is inconclusive. The page of the preset lists its limits. To see the worst case, write the fault as a `partition` or a `crash`.',
     slowLinks('6s'),
     slowLinks('100ms'),
   ),

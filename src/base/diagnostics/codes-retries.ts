@@ -57,9 +57,9 @@ export const retryWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S348',
-    'remark',
+    'doubt',
     'a call that outlasts its caller',
-    'A member that is down or cut off does not answer. Only the timeout of the call ends the wait for it, and starts a retry. If a workload or a call further up has given up by then, the request has failed in spite of `optional`, `fallback` and `retries`. They still help against errors that come at once, but a client with an offline queue gets none. All timeouts are 1 s by default, so set shorter ones further down. An optional call must end in time with all its retries.',
+    'A member that is down or cut off does not answer. Only the timeout of the call ends the wait for it, and starts a retry. If a workload or a call further up has given up by then, the request has failed in spite of `optional`, `fallback` and `retries`. They still help against errors that come at once, but a client with an offline queue gets none. All timeouts are 1 s by default, so set shorter ones further down. An optional call must end in time with all its retries. Where no requests are simulated, a target on the caller must also hold with the called service as a hard dependency.',
     calling('calls: [{ to: stock, optional: true }]', WORKLOAD),
     calling('calls: [{ to: stock, optional: true, timeout: 200ms }]', WORKLOAD),
   ),

@@ -46,9 +46,9 @@ export const storePages: readonly CodePage[] = [
   ),
   warningPage(
     'S390',
-    'remark',
+    'doubt',
     'a lag in bytes without the size of a write',
-    "Patroni's `maximum_lag_on_failover` counts bytes of WAL, and is 1 MiB by default. Without `write-size`, a write is assumed to have 1 KiB. Without a rate of writes, no replica is behind by any bytes.",
+    "Patroni's `maximum_lag_on_failover` counts bytes of WAL, and is 1 MiB by default. Without `write-size`, a write is assumed to have 1 KiB, and a target must also hold with 8 KiB. Without a rate of writes, no replica is behind by any bytes.",
     on(3, 'protocol: { patroni: { maximum_lag_on_failover: 1MiB } }, replication: { writes: 100/s }'),
     on(3, 'protocol: { patroni: { maximum_lag_on_failover: 1MiB, write-size: 1KiB } }, replication: { writes: 100/s }'),
   ),

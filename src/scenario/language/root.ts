@@ -116,9 +116,13 @@ export const fields = {
     'months of 30 days, months of a twelfth of 365.25 days, or calendar months',
   ),
   'start-date': maybe(located(date), 'first day, for the gregorian calendar'),
-  values: maybe(values, 'figures with names; `$name` stands for one wherever a whole value does', {
-    misspellings: ['variables', 'vars', 'parameters', 'params', 'constants'],
-  }),
+  values: maybe(
+    values,
+    'figures with names; `$name` stands for one wherever a whole value does. `{ placeholder: 180d }` marks a guess, and a target then passes only if it also holds with all such guesses twice as bad',
+    {
+      misspellings: ['variables', 'vars', 'parameters', 'params', 'constants'],
+    },
+  ),
   ...nestedFields,
   network: preset(network, {}, 'latency and loss by link class'),
   crews: preset(crews, {}, 'the people who repair, by name', {

@@ -1,5 +1,5 @@
 /** Lines that end several kinds of doubts. Their figures are starting values, which users replace by their own. */
-import { printDuration } from '../../base/units/index.js'
+import { printDuration, YEAR } from '../../base/units/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
 import type { Scenario, Service } from '../scenario.js'
 import { printText } from '../text/print-tree.js'
@@ -33,8 +33,11 @@ export function linesForMembers({ id, sharding }: Service, isQuorum: boolean): S
   return [at('needs', null), isQuorum ? at('protocol', 'raft') : at('standby', '{ promotion: 60s..120s }')]
 }
 
+/** The horizon and the warm-up together may have 285 years. */
+const LONGEST_HORIZON = 280 * YEAR
+
 export const linesForHorizon = (horizon: number): ScenarioEdit[] => [
-  { path: ['horizon'], value: printDuration(Math.ceil(horizon)) },
+  { path: ['horizon'], value: printDuration(Math.ceil(Math.min(LONGEST_HORIZON, horizon))) },
 ]
 
 export const pathOfPods = ({ kind, id }: PodSet): Path => ['kubernetes', `${kind}s`, id]

@@ -1,6 +1,7 @@
-import { confirm, type Estimate, getsShare, type Verdict } from '../../results/index.js'
+import { confirm, type Estimate, getsShare, traitsOf, type Verdict } from '../../results/index.js'
 import type { ComparisonDesign } from './design.js'
 import { failedShareOf } from './failed-requests.js'
+import { shareOfRanges } from './ranges.js'
 import { lacksPrice, priceOf, type SelectionState } from './selection-state.js'
 
 /** By variant; null where one has no figure. */
@@ -66,15 +67,27 @@ function chooseCheapest(
       priceOf(design, a) - priceOf(design, b) ||
       (runs.some(({ cost }) => cost !== null) ? compare(a, b) : compare(b, a)),
   )
-  // A comparison knows no share of the ranges, so with `certainty` it cannot decide a --target.
+  // A comparison knows the share of the ranges only roughly, so with `certainty` it cannot decide a --target.
   const certainty = getsShare(by)
     ? runs.find(({ scenario }) => scenario.certainty !== undefined)?.scenario.certainty
     : undefined
-  const meets = selection.meets.map(verdict => verdict && confirm(verdict, { certainty }))
+  const target = {
+    ...by,
+    op: traitsOf(by.metric).unit === 'unavailability' || design.rules.sign < 0 ? '>=' : '<=',
+    threshold: design.target!,
+  } as const
+  const meets = selection.meets.map(
+    (verdict, v) =>
+      verdict &&
+      confirm(verdict, { certainty, share: verdict === 'pass' ? shareOfRanges(design, v, target) : undefined }),
+  )
   const passing = order.filter(v => meets[v] === 'pass')
   const best = passing.find(v => !lacksPrice(design, v)) ?? passing.at(0)
   const mayBeCheaper = passing.filter(v => v !== best && lacksPrice(design, v))
-  const open = certainty === undefined ? [...selection.open, ...mayBeCheaper] : order
+  const withdrawn = order
+    .slice(0, best === undefined ? undefined : order.indexOf(best))
+    .filter(v => meets[v] !== selection.meets[v])
+  const open = certainty === undefined ? [...selection.open, ...mayBeCheaper, ...withdrawn] : order
   const decided = best === undefined ? 'fail' : 'pass'
   return { verdict: lacksEvidence || open.length > 0 ? 'unknown' : decided, order, best, open, meets }
 }

@@ -23,6 +23,7 @@ import { boundsOf } from './failed-requests.js'
 import { described, failuresBeside, isLatency, textOf } from './measures.js'
 import { notesOf, probeNotesOf } from './notes.js'
 import { noteOtherWorkloads } from './other-workloads.js'
+import { shareOfRanges } from './ranges.js'
 import { LEVEL } from './ranking.js'
 import { noteUnrecovered } from './recovery-notes.js'
 import { requestFiguresOf } from './request-figures.js'
@@ -150,7 +151,15 @@ function describeVariants(
         pairing: test.difference.pairing,
       },
       meets: meets[v] ?? null,
-      ...(targets[v].length > 0 && { targets: targets[v].map(one => withShare(one, scenario.certainty)) }),
+      ...(targets[v].length > 0 && {
+        targets: targets[v].map((one, t) =>
+          withShare(
+            one,
+            scenario.certainty,
+            one.verdict === 'pass' ? shareOfRanges(design, v, runs[v].targets[t].target) : undefined,
+          ),
+        ),
+      }),
       ...(requests[v] && { requests: requests[v] }),
       ...(saturated.length > 0 && { saturated }),
       cost: costs[v],

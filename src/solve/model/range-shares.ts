@@ -2,7 +2,7 @@
 import { log } from '../../base/numerics/index.js'
 import { byCorrelation } from '../../base/statistics/index.js'
 import { decide, type MetricBounds, type RangeShare, rangeShareOf, type Verdict } from '../../results/index.js'
-import type { Expectation, Scenario } from '../../scenario/index.js'
+import type { Expectation, Measure, Scenario } from '../../scenario/index.js'
 import { metricNamed, type Original, RangeDraws, workOfReading } from '../../scenario/variants/index.js'
 import type { Model } from './model.js'
 import { type SolvedTarget, solvedTargets } from './solved-targets.js'
@@ -24,7 +24,7 @@ const drawsToShow = (certainty: number): number => Math.ceil((2 * log(TAIL)) / l
 /** @param work of the answer for the middle of the ranges, in events */
 export function sharesByFormula(
   { scenario, original }: { readonly scenario: Scenario; readonly original: Original },
-  targets: readonly Expectation[],
+  targets: readonly (Measure & Pick<Expectation, 'op' | 'threshold'>)[],
   work: number,
   limits?: Model['limits'],
 ): RangeShare[] {

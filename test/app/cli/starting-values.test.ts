@@ -13,7 +13,7 @@ async function explained(words: string): Promise<string> {
 
 it('a draft has the figures of the table, and says where they are explained', async () => {
   const { text, comments } = await imported({ 'compose.yaml': 'services:\n  web: { image: shop/web }\n' })
-  const values = Object.entries(parse(text).values).map(([name, value]) => [name, `${value}`])
+  const values = Object.entries(parse(text).values).map(([name, value]) => [name, `${value.placeholder}`])
   expect(values).toContainEqual(['host-mtbf', '294d'])
   for (const [name, value] of values) expect(findPlaceholder(name), name).toMatchObject({ name, value })
   expect(comments).toMatch(/nines explain NAME.*Starting values/)

@@ -28,7 +28,9 @@ export async function imported(given: Files, beside: Files = {}) {
 
 const withValuesWrittenOut = ({ values = {}, ...draft }) =>
   JSON.parse(JSON.stringify(draft), (_, value) =>
-    typeof value === 'string' && value[0] === '$' ? values[value.slice(1)] : value,
+    typeof value === 'string' && value[0] === '$'
+      ? (values[value.slice(1)].placeholder ?? values[value.slice(1)])
+      : value,
   )
 
 /** A Deployment `web`, with further keys of its specification, of its pod and of its container. */

@@ -108,7 +108,7 @@ it.each([
 
 describe('a default that can decide a target', () => {
   const CASES = [
-    ['`drain: false`', 97, keys => system(checked(), 'timeout: 1s', deploy(keys)), [', drain: true', ', pre-stop: 0s']],
+    ['drain: false', 97, keys => system(checked(), 'timeout: 1s', deploy(keys)), [', drain: true', ', pre-stop: 0s']],
     ['`dead-after', 95, value => system('haproxy', held(value), HANG), ['timeout']],
     ['`connect-only', 90, keys => system(checked(keys), 'timeout: 1s', HANG), [', connect-only: false']],
   ]

@@ -21,10 +21,10 @@ ${more}`)
 const pods = (set: string, operations: string, more = '') =>
   file(
     `nodes: { w: { count: 2 } }
-kubernetes: { deployments: { app: { on: w, start: 1m, pre-stop: 5s, readiness-probe: {}, ${set} } } }
+kubernetes: { deployments: { app: { on: w, start: 3h, pre-stop: 5s, readiness-probe: {}, ${set} } } }
 services: { s: { on: app } }
 operations: { ${operations} }
-expect: [availability(s) >= 50%]
+expect: [availability(s) >= 80%]
 ${more}`,
     '4d',
   )
@@ -73,9 +73,9 @@ describe('a doubt names a line that ends it', () => {
       insteadOf('fall-back: 3s'),
     ],
     ['solve', 'fall-back: 30s', pair('acks: 2, min-acks: 1, lag: 1s', LOSES_NOTHING), beside('min-acks: 1')],
-    ['solve', 'acks: 2', pair('fall-back: 10s, lag: 1ms', IS_UP), beside('lag: 1ms')],
-    ['solve', 'crew: office', crewed('s'), beside('mttr: 30m')],
-    ['solve', 'crew: office', crewed('db'), beside('mttr: 30m')],
+    ['solve', 'acks: 2', pair('fall-back: 10m, lag: 1ms', 'availability(s) >= 99.995%'), beside('lag: 1ms'), 'fail'],
+    ['solve', 'crew: office', crewed('s').replace('response: 1m', 'response: 2d'), beside('mttr: 30m'), 'fail'],
+    ['solve', 'crew: office', crewed('db').replace('response: 1m', 'response: 2d'), beside('mttr: 30m'), 'fail'],
     ['solve', 'recovery: crash-vector', diskless('recovery: liskov'), insteadOf('recovery: liskov')],
     [
       'solve',
@@ -83,8 +83,7 @@ describe('a doubt names a line that ends it', () => {
       diskless('keeps: nothing', 'faults: { all: { mtbf: 1y, for: 5m, crash: db } }'),
       insteadOf('keeps: nothing'),
     ],
-    ['run', 'disruption-budget: { max-unavailable: 1 }', pods(BUDGET, DRAIN), insteadOf(BUDGET)],
-    ['run', 'meant: true', pods(BUDGET, DRAIN), beside(BUDGET)],
+    ['run', 'disruption-budget: { max-unavailable: 1 }', pods(BUDGET, DRAIN), insteadOf(BUDGET), 'fail'],
     [
       'run',
       'meant: true',
@@ -97,7 +96,7 @@ describe('a doubt names a line that ends it', () => {
       pods('replicas: 2, anti-affinity: true', 'new: { at: 1h, every: 1d, rollout: app }'),
       beside('replicas: 2'),
     ],
-    ['run', 'every: 2d', pods('replicas: 2', DRAIN.replace('5m', '15h')), insteadOf('every: 1d')],
+    ['run', 'every: 2d', pods('replicas: 2', DRAIN.replace('5m', '15h')).replace('3h', '1m'), insteadOf('every: 1d')],
     [
       'run',
       'kind: zone',
@@ -116,6 +115,9 @@ describe('a doubt names a line that ends it', () => {
 
 it.each([
   ['the downtime of a service that promotes a stale replica', 'solve', pair('acks: 2, fall-back: 1s, lag: 5s', IS_UP)],
+  ['a target that holds with the crew on every repair', 'solve', crewed('s')],
+  ['a target that holds if a stalled drain were an outage', 'run', pods(BUDGET, DRAIN).replace('3h', '1m')],
+  ['a stalled drain that is meant', 'run', pods(`${BUDGET}, meant: true`, DRAIN)],
   ['a provider beside an idle crew', 'solve', crewed('dns')],
   ['a crew that another variant uses', 'solve', crewed('s', 'variants: { now: {}, then: { nodes.db.crew: office } }')],
   ['a budget without a drain', 'run', pods(BUDGET, 'new: { at: 1h, rollout: app }')],

@@ -63,7 +63,10 @@ workload: { users: { to: site, arrivals: 5/s } }
 operations: { deploy: { at: 30m, every: 1h, ${order} } }
 expect: [request-availability(users) >= 90%]`
     const { expectations } = await runText(text, { trials: 10 })
-    expect(expectations[0]).toMatchObject({ verdict: 'unknown', why: 'the horizon cuts off deploy' })
+    expect(expectations[0]).toMatchObject({
+      verdict: 'unknown',
+      why: 'the horizon cuts off deploy; write `horizon: 3m20s`',
+    })
   })
 
   it('has windows that first meet beyond the horizon', async () => {

@@ -78,9 +78,9 @@ const DOUBTS = [
   ['s/db states no `service`', 'run', requests(`nodes: { n: {}, m: {} }\nservices: { s: { on: n, concurrency: 99, calls: [db] }, db: { on: m } }\n${users()}`, 'latency(u, p99) <= 100ms')],
   ['states no `keys`', 'run', requests(`nodes: { n: { count: 20 } }\nservices: { s: { on: n, concurrency: 1, queue: 5, balancer: rendezvous } }\n${users('service: { constant: 50ms }').replace('20/s', '160/s')}`, 'request-availability(u) >= 99%').replace('1m', '20s')],
   ['nothing waits for the crew', 'solve', `crews: { office: { hours: Mon 09:00-17:00 } }\n${nodes(1)}\n${service('needs: any', '99.5%')}`],
-  ['can outlast its fall-back', 'solve', `${nodes()}\nservices: { s: { on: n, standby: { promotion: 1s }, replication: { writes: 9/s, acks: 2, fall-back: 1s, lag: 5s } } }\nexpect: [lost-writes(s) <= 9]`],
+  ['can outlast its fall-back', 'solve', `${nodes()}\nservices: { s: { on: n, standby: { promotion: 1s }, replication: { writes: 9/s, acks: 2, fall-back: 1s, lag: 5s } } }\nexpect: [lost-writes(s) <= 9000]`],
   ['without a `fall-back`', 'solve', `${nodes(3)}\nservices: { s: { on: n, standby: { promotion: 1s }, replication: { writes: 9/s, acks: 2, min-acks: 1, lag: 1ms } } }\nexpect: [lost-writes(s) <= 0]`],
-  ['a drain never ends', 'run', `horizon: 30d\nnodes: { k: { count: 2 } }\nkubernetes: { deployments: { p: { on: k, replicas: 1, start: 1m, disruption-budget: { min-available: 1 } } } }\nservices: { s: { on: p } }\noperations: { o: { every: 1w, drain-nodes: k } }\nexpect: [availability(s) >= 99.99%]`],
+  ['a drain never ends', 'run', `horizon: 30d\nnodes: { k: { count: 2 } }\nkubernetes: { deployments: { p: { on: k, replicas: 1, start: 1m, disruption-budget: { min-available: 1 } } } }\nservices: { s: { on: p } }\noperations: { o: { every: 1w, drain-nodes: { nodes: k } } }\nexpect: [availability(s) >= 99.99%]`],
   ['twice as bad', 'solve', `values: { life: { placeholder: 60d } }\n${nodes(1, 'mtbf: $life, mttr: 1h')}\n${service('needs: any', '99.9%')}`],
 ]
 
