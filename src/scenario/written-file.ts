@@ -83,7 +83,13 @@ function opened(key: string, short: Tree): MapTree {
       ? { kind: 'scalar', place: long.place, text: 'hard', type: 'text', offset: null }
       : { kind: 'map', place: long.place, entries: [] }
   const names = long.kind === 'list' ? long.items : [long]
-  const entries = names.flatMap(name => (name.kind === 'scalar' ? { key: name.text, keyPlace: name.place, value } : []))
+  const entries = names.flatMap(name =>
+    name.kind === 'scalar'
+      ? [{ key: name.text, keyPlace: name.place, value }]
+      : name.kind === 'map'
+        ? name.entries
+        : [],
+  )
   return { kind: 'map', place: long.place, entries }
 }
 
@@ -144,8 +150,11 @@ function lineFor(tree: MapTree | undefined, edit: ScenarioEdit): string {
     : `write \`${key}: ${value}\`${place}${file}`
 }
 
-export const lineToState = ({ [WRITTEN_FILE]: file }: Scenario, { name, text, value }: PlaceholderUse): string =>
-  `write \`${printText(name)}: ${text}\` under \`${VALUES}\`${whereToWrite(file?.tree, value.place.source)}`
+export function lineToState(scenario: Scenario, { name, path, text, value }: PlaceholderUse): string {
+  if (value.place.use === undefined) return linesToWrite(scenario, { path, value: text })
+  const file = whereToWrite(scenario[WRITTEN_FILE]?.tree, value.place.source)
+  return `write \`${printText(name)}: ${text}\` under \`${VALUES}\`${file}`
+}
 
 const OWN_FILE = ' in your own file'
 

@@ -37,6 +37,13 @@ describe('a placeholder', () => {
     expect(twiceAsBad(placeholdersOf(scenario)).map(([{ value }]) => value)).toEqual(worse)
   })
 
+  it('may stand where it is used, and leaves parts of that name alone', async () => {
+    const text = `nodes: { placeholder: { mtbf: { placeholder: 999h }, mttr: 1h } }
+services: { placeholder: { on: placeholder }, s: { depends-on: { placeholder: 99% } } }`
+    const { why } = await targetOf('solve a.yaml', text, 'availability(s) >= 99.85%')
+    expect(why).toContain('write `mtbf: 999h` under `nodes.placeholder`')
+  })
+
   it('must be a figure', () => {
     const text = 'values: { x: { placeholder: any } }\nnodes: { n: {} }\nservices: { s: { on: n, needs: $x } }'
     expect(loadScenario(fileOf(text, 'availability(s) >= 99%'), 'a.yaml').problems.map(({ code }) => code)).toEqual([

@@ -62,7 +62,8 @@ function scopeWithoutCrew(scenario: Scenario): DoubtScope {
   const { domains, nodes, services } = scenario
   const inside = nodesInside(scenario)
   const lacksCrew = ({ crew }: RepairNeeds): boolean => crew === undefined
-  const faults = scenario.faults.filter(lacksCrew)
+  // A fault on a timetable, such as a patch, has its length without anyone being called.
+  const faults = scenario.faults.filter(fault => lacksCrew(fault) && fault.when.kind !== 'at')
   return scopeOfNodes(
     scenario,
     [

@@ -70,10 +70,12 @@ function fetch(name: ScalarTree, chain: readonly string[], extending: Extending)
   return tree === null ? null : extend(tree, extending, chain)
 }
 
+const WHOLE_VALUES: readonly string[] = [...DISTRIBUTION_NAMES, 'uncertain', 'placeholder']
+
 /** A distribution is a map with one key. A section has the user's names as its keys, and those may be any words. */
 function isOtherDistribution(below: MapTree, above: MapTree, path: Path): boolean {
   const [before, after] = [below, above].map(({ entries }) => (entries.length === 1 ? entries[0].key : ''))
-  return path.length > 0 && before !== after && [before, after].every(key => DISTRIBUTION_NAMES.includes(key))
+  return path.length > 0 && before !== after && [before, after].every(key => WHOLE_VALUES.includes(key))
 }
 
 /**

@@ -1,6 +1,8 @@
 /** `{ placeholder: 180d }` is a guess that nobody has confirmed. The figures use it, and a pass must not depend on it. */
+
 import { type Problem, say } from '../../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
+import { DISTRIBUTION_NAMES } from '../shape/distribution.js'
 import { report } from '../shape/reading.js'
 import { flowOf } from './print-tree.js'
 import { quantityOf } from './range.js'
@@ -14,12 +16,18 @@ export const PLACEHOLDER = 'placeholder'
 const guessIn = (tree: Tree): Tree | null =>
   tree.kind === 'map' && tree.entries.length === 1 && tree.entries[0].key === PLACEHOLDER ? tree.entries[0].value : null
 
-/** Replaces each placeholder under `values` by its value, whose place remembers what the file has. */
+/** Outside `values`, a map may also have a part of this name. */
+function isFigureAt(guess: Tree, path: Path): boolean {
+  const isDistribution = guess.kind === 'map' && DISTRIBUTION_NAMES.includes(guess.entries[0]?.key)
+  return path.at(-1) !== 'depends-on' && (guess.kind === 'scalar' || isDistribution)
+}
+
+/** Replaces each placeholder by its value, whose place remembers what the file has. */
 export function withPlaceholdersFilled(whole: MapTree, problems: Problem[] = []): MapTree {
   return mapTree(whole, (part, path) => {
-    if (path.length < 2) return path.length === 0 || path[0] === VALUES ? null : part
-    const guess = guessIn(part)
-    if (guess === null) return part
+    if (path[0] === 'variants') return part
+    const guess = path.length < 2 ? null : guessIn(part)
+    if (guess === null || !((path[0] === VALUES && path.length === 2) || isFigureAt(guess, path))) return null
     if (times(guess, 2, '') === null) {
       const help = [say`write one figure, as in ${'{ placeholder: 15m }'}, or a range as ${'{ uncertain: 5m..1h }'}`]
       report({ problems }, 'S106', guess.place, say`a placeholder is a time, a rate, a share or a number`, { help })
@@ -29,7 +37,7 @@ export function withPlaceholdersFilled(whole: MapTree, problems: Problem[] = [])
 }
 
 export interface PlaceholderUse {
-  /** Its name under `values`. */
+  /** Its name under `values`, or else its path. */
   readonly name: string
   readonly path: Path
   readonly value: Tree
@@ -42,7 +50,7 @@ export function usesOfPlaceholders(tree: MapTree): PlaceholderUse[] {
   mapTree(tree, (value, path) => {
     const { guess, use } = value.place
     if (guess === undefined || guessIn(guess) === null) return null
-    uses.push({ name: use!.name, path, value, text: flowOf(value) })
+    uses.push({ name: use?.name ?? path.join('.'), path, value, text: flowOf(value) })
     return value
   })
   return uses

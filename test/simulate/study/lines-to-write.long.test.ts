@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { loadScenario, sampledTraffic } from '../../../src/scenario/index.js'
+import { largerSample } from '../../../src/simulate/study/verdicts/open-by-sample.js'
 import { folder } from '../../support/comparing.js'
 import { afterLines } from '../../support/printed-lines.js'
 
@@ -81,6 +83,8 @@ const DOUBTS = [
   ['can outlast its fall-back', 'solve', `${nodes()}\nservices: { s: { on: n, standby: { promotion: 1s }, replication: { writes: 9/s, acks: 2, fall-back: 1s, lag: 5s } } }\nexpect: [lost-writes(s) <= 9000]`],
   ['without a `fall-back`', 'solve', `${nodes(3)}\nservices: { s: { on: n, standby: { promotion: 1s }, replication: { writes: 9/s, acks: 2, min-acks: 1, lag: 1ms } } }\nexpect: [lost-writes(s) <= 0]`],
   ['a drain never ends', 'run', `horizon: 30d\nnodes: { k: { count: 2 } }\nkubernetes: { deployments: { p: { on: k, replicas: 1, start: 1m, disruption-budget: { min-available: 1 } } } }\nservices: { s: { on: p } }\noperations: { o: { every: 1w, drain-nodes: { nodes: k } } }\nexpect: [availability(s) >= 99.99%]`],
+  ['only the cache misses', 'solve', two('cache: { entries: 9 }, calls: [db], depends-on: [{ a: 1% }, b] }, a: { on: n }, b: { on: n', 'needs: any')],
+  ['still waited at the end', 'run', `horizon: 10s\nnodes: { n: {} }\nservices: { s: { on: n, concurrency: 1, queue: 9999 } }\n${users('service: 55ms, timeout: 30s')}\nexpect: [request-availability(u) >= 95%]`],
   ['twice as bad', 'solve', `values: { life: { placeholder: 60d } }\n${nodes(1, 'mtbf: $life, mttr: 1h')}\n${service('needs: any', '99.9%')}`],
 ]
 
@@ -96,6 +100,30 @@ describe('an inconclusive target names a line', () => {
     // No line leads to a second line for the same part.
     expect(after.line).not.toMatch(/states no `promotion`/)
   })
+
+  it('that keeps the other dependencies of a list', async () => {
+    const text = two(
+      'cache: { entries: 9 }, calls: [db], depends-on: [{ a: 1% }, b] }, a: { on: n }, b: { on: n',
+      'needs: any',
+    )
+    expect((await quiet('solve', { 'a.yaml': fileOf(text) })).line).toContain(
+      '`depends-on: { a: 1%, b: hard, db: 10% }`',
+    )
+  })
+
+  it.each(['', 'traffic: sampled', 'traffic: { sampled: { requests: 20000 } }'])(
+    'for a larger sample, after %j',
+    traffic => {
+      const files = { 'a.yaml': fileOf(`${traffic}\n${steady(2, 'needs: any', users())}`) }
+      const { scenario } = loadScenario(files['a.yaml'], 'a.yaml')
+      const sampled = { traffic: sampledTraffic(scenario), ...scenario }
+      const { traffic: larger } = loadScenario(
+        afterLines(largerSample(sampled), files, 'a.yaml')['a.yaml'],
+        'a.yaml',
+      ).scenario
+      expect([larger.precision, larger.requests]).toEqual([sampled.traffic.precision / 2, 4 * sampled.traffic.requests])
+    },
+  )
 
   it('in the base that has its place', async () => {
     const files = { 'base.yaml': fileOf(DOUBTS[0][2]), 'a.yaml': 'extends: base.yaml\nname: y\n' }

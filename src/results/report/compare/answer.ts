@@ -55,11 +55,14 @@ export function shownVerdict(result: CompareResult): Verdict | null {
 /** The answer in one line, with the warnings that a winner is down longer, or that a tie hides a difference. */
 export function quietAnswer(result: CompareResult): string {
   const warnings = notesBeside(result).flatMap(({ code, message }) =>
-    ['R442', 'R548'].includes(code) ? [message] : [],
+    ['R442', 'R548', ...(result.verdict === 'unknown' ? OF_OPEN_ANSWERS : [])].includes(code) ? [message] : [],
   )
   const unchecked = result.expectations.filter(isUnchecked).map(({ text, why }) => `${text}: ${why}`)
   return [plainOf(answerOf(result)), ...warnings, ...unchecked.slice(0, 1)].join('; ')
 }
+
+/** The notes that say what to write where a comparison is inconclusive. */
+const OF_OPEN_ANSWERS = ['R435', 'R449', 'R544']
 
 /** Whether a target on a difference had no pair of variants. One that was checked has the pair as its name. */
 export const isUnchecked = ({ name, text }: CompareResult['expectations'][number]): boolean => name === text

@@ -30,8 +30,7 @@ function triesOf(scenario: Scenario, uses: readonly PlaceholderUse[]): NonNullab
   )
 }
 
-const lineFor = (scenario: Scenario, use: PlaceholderUse): string =>
-  `${lineToState(scenario, use)}, with your own value`
+const lineFor = (scenario: Scenario, use: PlaceholderUse): string => `${lineToState(scenario, use)}, with your figure`
 
 /** The search follows at most so many groups. More are needed only where many placeholders matter about equally. */
 const MOST_GROUPS = 4
