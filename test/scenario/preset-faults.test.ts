@@ -89,7 +89,7 @@ it.each([
 
 describe('the note on a member that joins', () => {
   const codesOf = (text: string): string[] =>
-    notesOnGaps(loaded(text.replace(/^expect.*/m, '')).scenario!).map(({ code }) => code)
+    notesOnGaps(loaded(text.replace(/^expect.*/m, '')).scenario!, []).map(({ code }) => code)
   const shrink = 'shrink: { at: 10s, service: s, members: [db-1, db-2] }'
   const grow = 'grow: { at: 20s, service: s, members: [db-1, db-2, db-3] }'
 

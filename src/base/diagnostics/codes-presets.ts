@@ -130,8 +130,8 @@ export const presetNotePages: readonly CodePage[] = [
   warningPage(
     'R555',
     'doubt',
-    'a preset does not model a fault of the scenario',
-    'The product has a timeout or a reaction that its preset lacks, so the results for this service may be too good. A target on time or requests passes only if it also holds with the fault as a full outage, and one on data is inconclusive. The page of the preset lists its limits. To see the worst case, write the fault as a `partition` or a `crash`.',
+    'a fault or a call that the figures lack',
+    'The product has a timeout or a reaction that its preset lacks, or a fault or a call has nothing to act on in the model, so the results for this service may be too good. A target on time or requests passes only if it also holds with the fault as a full outage, and one on data is inconclusive. The page of the preset lists its limits. To see the worst case, write the fault as a `partition` or a `crash`.',
     slowLinks('6s'),
     slowLinks('100ms'),
   ),

@@ -156,7 +156,10 @@ export function solveScenario(
       ...notesOnGroups(model),
       ...notesOnProtocols(scenario),
       ...notesOnUnmodelledFaults(scenario),
-      ...notesOnGaps(scenario),
+      ...notesOnGaps(
+        scenario,
+        expectations.map(({ verdict }) => verdict),
+      ),
     ],
     reproduce,
   }

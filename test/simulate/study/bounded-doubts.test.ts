@@ -93,3 +93,12 @@ services: { s: { on: n, protocol: { patroni: { store: e, write-size: 8KiB } }, r
   expect(await verdictOf('solve', patroni('3s'), 'availability(s) >= 99.99%')).toBe('unknown')
   expect(await verdictOf('solve', patroni('10ms'), 'availability(s) >= 99.99%')).toBe('pass')
 })
+
+it.each(['run', 'solve'])('says in %s what the figure of a pass leaves out', async command => {
+  const file = `version: 1\nname: x\nhorizon: 1y\n${slow('mtbf: 1000h, for: 1h')}\nexpect: [availability(s) >= 99%]\n`
+  const { verdict, notes } = await folder({ 'a.yaml': file }).json(`${command} a.yaml`)
+  expect([verdict, notes.find(({ code }) => code === 'R555').message]).toEqual([
+    'pass',
+    expect.stringContaining('f slows s down'),
+  ])
+})

@@ -77,7 +77,10 @@ export function notesOf(
     ...notesOnErrors(scenario),
     ...notesOnProtocols(scenario),
     ...notesOnUnmodelledFaults(written),
-    ...notesOnGaps(written),
+    ...notesOnGaps(
+      written,
+      judged.map(({ result }) => result.verdict),
+    ),
     ...notesOnComparing(scenario),
     ...(study.sample === undefined ? [] : sampleNotes(study.sample)),
   ]

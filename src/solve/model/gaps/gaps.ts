@@ -189,19 +189,28 @@ function describe(scenario: Scenario, target: Expectation, value: number, gap: G
   const spent = unavailabilityAllowedBy({ ...target, threshold: value }, year)!
   const breakEven = Math.max(0, allowed - spent) / gap.waits!.rate
   if (breakEven > gap.waits!.mean) return sentenceOf(gap)
-  const why = `${gap.why}, and over ${formatDuration(Number(breakEven.toPrecision(2)))} could miss the target`
-  return sentenceOf({ ...gap, why })
+  return `${sentenceOf(gap)}; over ${formatDuration(Number(breakEven.toPrecision(2)))} could miss the target`
 }
 
-/** A file without targets has no verdict that could show a fact which its figures lack. */
-export function notesOnGaps(scenario: Scenario): Note[] {
-  if (scenario.expectations.length > 0) return []
+/**
+ * Only an open target shows a fact that the figures lack. So a file without targets gets a warning, and so does one whose
+ * targets pass in the worst case of such a fact.
+ *
+ * @param verdicts those of the targets of the scenario
+ */
+export function notesOnGaps(scenario: Scenario, verdicts: readonly string[]): Note[] {
+  if (verdicts.some(verdict => verdict !== 'pass')) return []
   // The others have a warning of their own.
-  const [first] = leftOutGaps({ ...scenario, ...scenario.withRequests, doubts: [] })
-  const [copy] = newMemberGaps(scenario)
-  const note = (code: string, gap: Gap | undefined): Note[] =>
+  const facts = leftOutGaps({ ...scenario, ...scenario.withRequests, doubts: [] })
+  const note = (code: string, gap: Gap | undefined, rest = ''): Note[] =>
     gap === undefined
       ? []
-      : [{ code, severity: 'warning', message: `the real system may do worse: ${sentenceOf(gap)}` }]
-  return [...note('R555', first), ...note('R540', copy)]
+      : [{ code, severity: 'warning', message: `the real system may do worse${rest}: ${sentenceOf(gap)}` }]
+  if (verdicts.length === 0) return [...note('R555', facts[0]), ...note('R540', newMemberGaps(scenario)[0])]
+  const touches = ({ service, families }: Gap, target: Expectation): boolean => {
+    const s = serviceMeasured(scenario, target)
+    return s !== null && isAbout(target.metric, ...families) && servicesBehind(scenario, s, target).has(service ?? s)
+  }
+  const allowedFor = facts.find(gap => scenario.expectations.some(target => touches(gap, target)))
+  return note('R555', allowedFor, ' than these figures, though within the targets')
 }
