@@ -57,7 +57,8 @@ function limitsOfCost(own: ComparedSide, other: ComparedSide | undefined, isForT
   return outagePrices(scenario).flatMap(({ s, price }) => {
     const { id } = scenario.services[s]
     const twin = other?.scenario?.services.some(service => service.id === id) === false ? undefined : other
-    return limitsOfGaps(availabilityOf(id), own, twin, isForTarget).map(limit => ({
+    const gaps = (measure: Measure): Gap[] => (own.gaps?.(measure) ?? []).filter(gap => !gap.isNoDowntime)
+    return limitsOfGaps(availabilityOf(id), { ...own, gaps }, twin, isForTarget).map(limit => ({
       ...limit,
       above: price * limit.above,
     }))

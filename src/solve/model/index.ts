@@ -46,7 +46,7 @@ export { rateOfStops } from './failover/leader-rates.js'
 export { outlastingService } from './failover/short-store-outages.js'
 export { formulaFor } from './formula.js'
 export { asOutages } from './gaps/as-outages.js'
-export { type Gap, OF_FAILURES, OF_REQUESTS, sentenceOf, statedBy } from './gaps/gap.js'
+export { asNoDowntime, type Gap, OF_FAILURES, OF_REQUESTS, sentenceOf, statedBy } from './gaps/gap.js'
 export {
   blameByFormula,
   findGaps,

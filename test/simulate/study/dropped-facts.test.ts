@@ -210,3 +210,9 @@ expect: [request-availability(u) >= 99%]`,
     expect((await answer('compare', text.replace('on: web', 'on: web, concurrency: 1') + variants)).best).toBe('more')
   })
 })
+
+it('puts no price on requests that may fail while their service is up', async () => {
+  const text = file(`nodes: { app: { count: 1, mtbf: 5d, mttr: 2h } }\nservices: { s: { on: app } }
+workload: { u: { to: s, arrivals: 2/h, service: 10ms } }\ncosts: { per-node-month: 100, per-outage-hour: 1000 }`)
+  expect((await answer('compare', text, '--vary nodes.app.count=1,2 --by cost')).best).toBe('count=2')
+})

@@ -15,7 +15,7 @@ import {
   type Workload,
   yearCountedBy,
 } from '../../../scenario/index.js'
-import { findGaps, type Gap, OF_REQUESTS } from '../../../solve/model/index.js'
+import { asNoDowntime, findGaps, type Gap, OF_REQUESTS } from '../../../solve/model/index.js'
 import { countedOutageRate } from '../metrics/failovers.js'
 import { measured } from '../metrics/metric-values.js'
 import { servicesRequested } from '../metrics/reached.js'
@@ -29,11 +29,11 @@ import { type GapOfWorkload, shareStruck, unstatedOfRequests } from './unstated-
 
 export function gapsOfRun(study: StudyTrials, measure: Measure): Gap[] {
   const gaps = [
-    ...gapsOfRequests(study, measure),
+    ...gapsOfRequests(study, measure).map(asNoDowntime),
     ...probeGaps(study),
     ...stalledOperationGaps(study),
     ...gapsOfEarlierTrials(study),
-    ...failuresBesideTime(study, measure),
+    ...failuresBesideTime(study, measure).map(asNoDowntime),
     ...firstLeaderGaps(study, measure),
   ]
   return findGaps(study.plan.scenario, measure, { gaps, countedRate: s => countedOutageRate(study, s) })

@@ -20,6 +20,8 @@ export interface Gap {
   readonly families: readonly MetricFamily[]
   /** Present if it changes only the metrics of workloads among them. */
   readonly ofRequests?: true
+  /** Present if it fails requests while their service is up. That has no price. */
+  readonly isNoDowntime?: true
   /** What is left out, and what to write. Together they are one sentence. */
   readonly why: string
   readonly remedy?: string
@@ -67,6 +69,8 @@ export const OF_SERVICES: readonly MetricFamily[] = [
 
 export const sentenceOf = ({ why, remedy }: Pick<Gap, 'why' | 'remedy'>): string =>
   remedy === undefined ? why : `${why}; ${remedy}`
+
+export const asNoDowntime = (gap: Gap): Gap => ({ ...gap, isNoDowntime: true })
 
 /** The remedy of a value that is not stated, and the same lines as its starting value. */
 export const statedBy = (

@@ -22,7 +22,7 @@ import {
 import { solvedTargets } from '../solved-targets.js'
 import { askedBy } from '../structure/needed.js'
 import type { CountedRate } from '../structure/own-waits.js'
-import { type Gap, sentenceOf, serviceMeasured } from './gap.js'
+import { asNoDowntime, type Gap, sentenceOf, serviceMeasured } from './gap.js'
 import { gapsWithoutRequests, leftOutGaps } from './left-out.js'
 import { newMemberGaps } from './new-members.js'
 import { blamePlaceholder, PLACEHOLDERS, placeholderGaps } from './placeholders.js'
@@ -45,7 +45,7 @@ function gapsIn(scenario: Scenario, simulatesRequests: boolean): readonly Gap[] 
     const written = { ...scenario, ...scenario.withRequests }
     cache.set(scenario, [
       ...leftOutGaps(written),
-      ...gapsWithoutRequests(written, simulatesRequests),
+      ...gapsWithoutRequests(written, simulatesRequests).map(asNoDowntime),
       ...unstatedParts(written),
       ...newMemberGaps(written),
       ...placeholderGaps(written),
