@@ -113,9 +113,7 @@ function warnOfQuorums(
   const message = say`the quorums of ${service.id} do not overlap: a write has ${acks} of ${copies} copies, and a read asks ${readFrom}`
   const enough = copies - acks + 1
   const remedy =
-    replication.preset === 'cassandra'
-      ? `read_consistency: ${levelOf(enough, copies)}`
-      : `read-from: ${enough}`
+    replication.preset === 'cassandra' ? `read_consistency: ${levelOf(enough, copies)}` : `read-from: ${enough}`
   warn('S371', (written ?? keys?.acks)?.place ?? place, message, [
     say`a read can miss an acknowledged write; write ${remedy}, or set a target on ${'stale-reads'}`,
   ])
