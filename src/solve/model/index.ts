@@ -51,7 +51,6 @@ export {
   blameByFormula,
   findGaps,
   notesOnGaps,
-  type OpenByGaps,
   openByGaps,
   triedScenarios,
   whyOpenByFormula,

@@ -141,7 +141,7 @@ export const boundsWithGaps = (scenario: Scenario, measure: Measure, bounds: Met
   withGaps(scenario, measure, bounds, findGaps(scenario, measure))
 
 /** Why a target that is met does not pass. */
-export interface OpenByGaps {
+interface OpenByGaps {
   readonly why: string
   /** Those with a starting value, if the others leave the target met. A simulation with these values can then decide. */
   readonly unstated: readonly Gap[]
