@@ -19,12 +19,13 @@ import { withImpliedReplication } from './resolve/data-targets.js'
 import { numbered } from './resolve/domains.js'
 import { resolve } from './resolve/resolve.js'
 import type { Scenario } from './scenario.js'
+import { WRITTEN_FILE } from './scenario.js'
 import type { Named } from './shape/collection.js'
 import { readingAside } from './shape/reading.js'
 import { valueAt, withEdit } from './text/edit-tree.js'
 import { flowOf, printText } from './text/print-tree.js'
 import { type MapTree, type Path, withoutKeys } from './text/tree.js'
-import { WRITTEN_FILE, WrittenFile } from './written-file.js'
+import { WrittenFile } from './written-file.js'
 
 /** The tree of a file as it was written, and its edits. */
 interface EditedFile {

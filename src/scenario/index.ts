@@ -71,7 +71,7 @@ export {
   serviceStruck,
   silencesMember,
 } from './faults/fault-kinds.js'
-export { type FaultTime, prolonged, timeOfAll, timeOfFault, timeOfOrders } from './faults/fault-time.js'
+export { prolonged, timeOfAll, timeOfFault, timeOfOrders } from './faults/fault-time.js'
 export { nodesInside } from './faults/nodes-inside.js'
 export { timetablesOf } from './faults/operations.js'
 export { meanWorkOf, type RepairLoad, repairLoadsOf } from './faults/repair-loads.js'
@@ -104,6 +104,7 @@ export { asReceived } from './resolve/routing.js'
 export { longestOf, silenceUntilSuspicion } from './resolve/warmup.js'
 export { defaultPause } from './resolve/workload.js'
 export type * from './scenario.js'
+export { type FaultTime, WRITTEN_FILE } from './scenario.js'
 export type { ClientOperation, Schedule, ScheduleStep, StepKind } from './schedule.js'
 export { type Backup, copiesTried, meanRestoreOf } from './services/backups.js'
 export type { Call, Calls } from './services/calls.js'
@@ -334,5 +335,4 @@ export {
   lineToState,
   pathOfRequests,
   placeholdersOf,
-  WRITTEN_FILE,
 } from './written-file.js'

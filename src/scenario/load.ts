@@ -10,6 +10,7 @@ import { warnOfImplausible } from './lint/plausibility.js'
 import { withTimesInTrial } from './resolve/calendar.js'
 import { resolve } from './resolve/resolve.js'
 import type { Scenario } from './scenario.js'
+import { WRITTEN_FILE } from './scenario.js'
 import { withReads } from './services/reads.js'
 import { statedSettingsIn } from './services/stated-settings.js'
 import type { FileUse, ReadFile, Reading } from './shape/reading.js'
@@ -23,7 +24,7 @@ import { entryOf, type MapTree, withEntry } from './text/tree.js'
 import { withMiddles } from './text/uncertain.js'
 import { checkValues, warnOfUnusedValues, withoutUnusedValues, withValuesWrittenOut } from './text/values.js'
 import { variantNamesIn, variantTree } from './variants/choice.js'
-import { WRITTEN_FILE, WrittenFile } from './written-file.js'
+import { WrittenFile } from './written-file.js'
 
 export interface LoadOptions {
   /** Overrides the seed in the file, like the next options override theirs. */

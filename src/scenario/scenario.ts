@@ -3,7 +3,6 @@ import type { Distribution } from '../base/distributions/index.js'
 import type { Calendar } from '../base/units/index.js'
 import type { MetricFamily, ScenarioEdit } from '../results/index.js'
 import type { Crew, RepairNeeds, SpareStock } from './faults/crews.js'
-import type { FaultTime } from './faults/fault-time.js'
 import type { Fault, Operation, Repair } from './faults/faults.js'
 import type { Pager, PageWait } from './monitoring/pagers.js'
 import type { Schedule } from './schedule.js'
@@ -11,6 +10,7 @@ import type { Kubernetes } from './services/kubernetes.js'
 import type { ProcessFailure, ProcessSettings, Restart } from './services/processes.js'
 import type { Monitor, Service } from './services/services.js'
 import type { Costs } from './targets/costs.js'
+import type { MapTree } from './text/tree.js'
 import type {
   Arrivals,
   BackOff,
@@ -20,7 +20,6 @@ import type {
   RequestClass,
   RetryBudget,
 } from './traffic/requests.js'
-import type { WRITTEN_FILE, WrittenFile } from './written-file.js'
 
 export type * from './faults/faults.js'
 export type * from './services/services.js'
@@ -102,7 +101,7 @@ export interface Scenario {
   /** Steps that `nines check` plays; absent if there are none. */
   readonly schedule?: Schedule
   /** Absent in a worker, which only runs trials. */
-  readonly [WRITTEN_FILE]?: WrittenFile
+  readonly [WRITTEN_FILE]?: SourceOfScenario
 }
 
 /**
@@ -341,4 +340,23 @@ export interface DifferenceExpectation extends Omit<Expectation, 'span'> {
 export interface Limits {
   readonly eventsPerTrial: number
   readonly outagesKept: number
+}
+
+/** A symbol survives a spread of the scenario, and reaches no worker, no digest and no JSON. */
+export const WRITTEN_FILE: unique symbol = Symbol('written file')
+
+export interface SourceOfScenario {
+  readonly tree: MapTree
+  withEdits(edits: readonly ScenarioEdit[]): Scenario | null
+}
+
+/** How much of the time a fault can take. */
+export interface FaultTime {
+  /** Occurrences in a microsecond. */
+  readonly rate: number
+  /** Infinite if it is not known, as with a wait for a crew or a page. */
+  readonly mean: number
+  readonly longest: number
+  /** Present unless it is known to strike at all hours alike. */
+  readonly mayKeepHours?: true
 }

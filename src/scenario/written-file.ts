@@ -2,7 +2,7 @@
 
 import { hasErrors, type Problem, type SourceText } from '../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../results/index.js'
-import type { Scenario, Workload } from './scenario.js'
+import { type Scenario, type SourceOfScenario, type Workload, WRITTEN_FILE } from './scenario.js'
 import { looksLikeDraft } from './text/draft-marks.js'
 import { valueAt, withEdit } from './text/edit-tree.js'
 import { type PlaceholderUse, usesOfPlaceholders } from './text/placeholders.js'
@@ -10,12 +10,9 @@ import { flowOf, printText } from './text/print-tree.js'
 import { inLongForm, type MapTree, type Path, type Tree, treeWith } from './text/tree.js'
 import { VALUES } from './text/values.js'
 
-/** A symbol survives a spread of the scenario, and reaches no worker, no digest and no JSON. */
-export const WRITTEN_FILE: unique symbol = Symbol('written file')
-
 type ReadTree = (tree: MapTree, problems: Problem[]) => { readonly scenario: Scenario }
 
-export class WrittenFile {
+export class WrittenFile implements SourceOfScenario {
   readonly #tree: () => MapTree
   readonly #read: ReadTree
 

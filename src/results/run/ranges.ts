@@ -52,7 +52,7 @@ export function withShare<T extends JudgedAtMiddle>(target: T, certainty: number
 
 function whyOpen(verdict: Verdict, certainty: number | undefined, ranges: RangeShare | undefined): string {
   if (certainty === undefined)
-    return `it holds at the middle of the ranges, but for fewer than half of their values; narrow the range of ${ranges!.first ?? 'a value'}, or write the figure that you measure`
+    return `it holds at the middle of the ranges, but only at fewer than half of their values; narrow the range of ${ranges!.first ?? 'a value'}, or write the figure that you measure`
   if (ranges === undefined) return '`certainty` needs the share of the ranges, which `nines run` and `nines solve` give'
   const isMet = verdict === 'pass'
   const asked = `${inPercent(certainty, 6)}% of the values ${isMet ? 'meet' : 'miss'} it`

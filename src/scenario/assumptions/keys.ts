@@ -4,9 +4,17 @@
  */
 
 import { type BuiltInKind, builtIn } from '../../algorithms/protocols/index.js'
-import type { ClusterNode, FailureMode, Fault, Operation, Scenario, Service, Workload } from '../scenario.js'
+import type {
+  ClusterNode,
+  FailureMode,
+  Fault,
+  Operation,
+  Scenario,
+  Service,
+  Workload,
+  WRITTEN_FILE,
+} from '../scenario.js'
 import type { ProcessSettings } from '../services/processes.js'
-import type { WRITTEN_FILE } from '../written-file.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
 import { endlessLives } from './endless-lives.js'
 import * as inner from './inner-keys.js'

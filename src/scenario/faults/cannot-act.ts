@@ -3,8 +3,9 @@
  * harmless: a fault of links that nothing uses, a stalled disk under `stateful: false`, and a step of a clock that
  * nothing reads.
  */
+
 import type { ScenarioEdit } from '../../results/index.js'
-import type { FaultEffect, Scenario, Service } from '../scenario.js'
+import type { FaultEffect, FaultTime, Scenario, Service } from '../scenario.js'
 import { productOf } from '../services/failover-owners.js'
 import { logsRequests } from '../services/keeps-log.js'
 import { linesForMembers, linesForRequests } from '../services/lines.js'
@@ -14,7 +15,7 @@ import { writtenServices } from '../services/reads.js'
 import { hasPrimary, isProtocol } from '../services/service-shape.js'
 import { hasPlainQuorum, holdsData } from '../services/stateful.js'
 import { printText } from '../text/print-tree.js'
-import { type FaultTime, timeOfAll, timeOfFailure, timeOfFault } from './fault-time.js'
+import { timeOfAll, timeOfFailure, timeOfFault } from './fault-time.js'
 
 /** What the model lacks, and the lines that would give it that. */
 interface Lack {

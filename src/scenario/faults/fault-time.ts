@@ -2,21 +2,11 @@
 
 import { type Distribution, mean, quantile, variance } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
-import type { FailureMode, Fault, Scenario } from '../scenario.js'
+import type { FailureMode, Fault, FaultTime, Scenario } from '../scenario.js'
 import type { PodSet } from '../services/kubernetes.js'
 import { rateOf } from './calendar.js'
 import { lengthOfRepair, nodesStruck } from './fault-kinds.js'
 import { nodesInside } from './nodes-inside.js'
-
-export interface FaultTime {
-  /** Occurrences in a microsecond. */
-  readonly rate: number
-  /** Infinite if it is not known, as with a wait for a crew or a page. */
-  readonly mean: number
-  readonly longest: number
-  /** Present unless it is known to strike at all hours alike. */
-  readonly mayKeepHours?: true
-}
 
 /**
  * Gaps with the mean μ and the variance σ² end at most t / μ + σ² / μ² times within t (Lorden's inequality). Exponential

@@ -33,7 +33,7 @@ export function warnOfProtocols(
   for (const warning of [...own, ...presetWarnings(protocol, body.settings, scenario, scenario.services[s])]) {
     const at = warning.at === undefined ? place : (body.settings[warning.at]?.place ?? place)
     const { code, message, help = [], losesWrites } = warning
-    if (losesWrites)
+    if (losesWrites) {
       reportWarning(reading, code, at, message, [...help], {
         services: [entry.name],
         families: ['lost-data'],
@@ -41,7 +41,7 @@ export function warnOfProtocols(
           { path: ['services', entry.name, 'protocol', redundancy.kind, warning.at!], value: losesWrites.unless },
         ],
       })
-    else report(reading, code, at, message, detailsOf(warning, at, body, root), 'warning')
+    } else report(reading, code, at, message, detailsOf(warning, at, body, root), 'warning')
   }
 }
 

@@ -3,9 +3,9 @@
 import { mean } from '../../base/distributions/index.js'
 import { MILLISECOND } from '../../base/units/index.js'
 import { messagesHit, nodesStruck } from '../faults/fault-kinds.js'
-import { type FaultTime, recurringTime, timeOfFailure, timeOfFault } from '../faults/fault-time.js'
+import { recurringTime, timeOfFailure, timeOfFault } from '../faults/fault-time.js'
 import { nodesInside } from '../faults/nodes-inside.js'
-import type { Domain, FaultEffect, Scenario, Service } from '../scenario.js'
+import type { Domain, FaultEffect, FaultTime, Scenario, Service } from '../scenario.js'
 import { productOf } from './failover-owners.js'
 import { type FaultCoverage, type PresetFault, type PresetName, presetFaults } from './preset-faults.js'
 

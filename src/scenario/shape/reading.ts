@@ -111,8 +111,8 @@ export function reportWarning(
   scope?: DoubtScope,
 ): void {
   report(reading, code, place, message, { help }, 'warning')
-  const said = [message, ...(scope?.lines === undefined ? help.slice(0, 1) : [])]
-  if (scope !== undefined) reading.doubts.push({ code, why: said.map(plain).join('; '), ...scope })
+  const sentences = [message, ...(scope?.lines === undefined ? help.slice(0, 1) : [])]
+  if (scope !== undefined) reading.doubts.push({ code, why: sentences.map(plain).join('; '), ...scope })
 }
 
 /** ` in node `web``, or an empty phrase at the top. */

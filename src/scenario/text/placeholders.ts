@@ -1,4 +1,4 @@
-/** `{ placeholder: 180d }` is a guess that nobody has confirmed. The figures use it, and a pass must not depend on it. */
+/** `{ placeholder: 180d }` is an unconfirmed guess. The figures use it, and a pass must not depend on it. */
 
 import { type Problem, say } from '../../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
@@ -73,7 +73,7 @@ function worseFactors(key: string, value: Tree): readonly number[] {
   return value.kind === 'scalar' && quantityOf(value.text)?.unit === '/s' ? [2] : [1 / 2]
 }
 
-/** A count stays a whole number, and a share at most 100%. Null if the value is no figure. */
+/** A count stays a whole number, and a share at most 100%. Null if the value is not a figure. */
 function times(value: Tree, factor: number, key: string): Tree | null {
   if (key === 'availability') return withUpTime(value, factor)
   const quantity = value.kind === 'scalar' ? quantityOf(value.text) : null

@@ -4,10 +4,11 @@ import { breaches } from '../../scenario/assumptions/index.js'
 import { hasPrimary, type Measure, type Scenario } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 import { TOLERANCE } from './assumptions.js'
-import { shareOfTimeFor, solvable } from './expectations.js'
+import { solvable } from './expectations.js'
 import { formulaFor } from './formula.js'
 import { Model } from './model.js'
 import { meetsUnmodelledFault } from './preset-limits.js'
+import { shareOfTimeFor } from './share-of-time.js'
 import { neededBy } from './structure/needed.js'
 
 /** Every run with a target asks, so larger diagrams, and crews or spares with more nodes or with shards, are left to the trials. */

@@ -1,4 +1,3 @@
-import { nines } from '../../base/units/index.js'
 import {
   areWide,
   asWritten,
@@ -15,7 +14,6 @@ import {
   worst,
 } from '../../results/index.js'
 import {
-  countedYear,
   cutsOfNeededLinks,
   dependsOnUnrepaired,
   type Expectation,
@@ -26,7 +24,7 @@ import {
   serviceWithHours,
 } from '../../scenario/index.js'
 import { assertBounds } from './bounded-estimate.js'
-import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
+import { type BoundedEstimate, exactly, serviceBounds } from './bounds.js'
 import { hasKnownOverlaps } from './calendar/periodic.js'
 import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
@@ -38,6 +36,7 @@ import { besideFirstOutage, firstOutageFor, periodsBrokenFor } from './over-time
 import { presetDoubt } from './preset-limits.js'
 import { lacksEventsForLosses, lossFor } from './replication/losses.js'
 import { shardsDownBounds } from './shards-down.js'
+import { shareOfTimeFor } from './share-of-time.js'
 import { tieBehind } from './ties/ties.js'
 import type { UnplannedModel } from './unplanned.js'
 
@@ -152,19 +151,6 @@ function solveTarget(model: Model, services: readonly SolvedService[], expectati
   return ofOutages(model, services[s], s, metric, serviceBounds(model, s))
 }
 
-/** The bounds of a metric that is the unavailability in some unit; null for any other. */
-export function shareOfTimeFor(model: Model, { metric, subject }: Measure): BoundedEstimate | null {
-  if (metric !== 'availability' && metric !== 'nines' && metric !== 'downtime') return null
-  const s = model.scenario.services.findIndex(({ id }) => id === subject)
-  const ofPart = (one: Model): BoundedEstimate => partBounds(one, subject)
-  const u = s < 0 ? overPageDelays(model, ofPart(model), ofPart) : serviceBounds(model, s)
-  if (metric === 'availability') return u
-  if (metric === 'nines')
-    return { ...u, observed: inNines(u.observed), low: u.high === null ? 0 : inNines(u.high), high: inNines(u.low) }
-  const year = countedYear(model.scenario, s) * (1 - (s < 0 ? 0 : model.excluded(s).value))
-  return { ...u, observed: u.observed * year, low: u.low * year, high: u.high === null ? null : u.high * year }
-}
-
 /** Metrics that follow from shares of time and rates of outages. */
 export const solvable: ReadonlySet<string> = new Set([
   ...['availability', 'nines', 'downtime', 'degraded', 'shards-down'],
@@ -228,11 +214,6 @@ function ofOutages(model: Model, service: SolvedService, s: number, metric: stri
 }
 
 const OF_DOWN_MEMBERS = 'partial outages of members that are down'
-
-const MOST_NINES = 99
-
-/** The number of nines without any downtime is infinite; 99 is used instead, as in a simulation. */
-export const inNines = (u: number): number => Math.min(MOST_NINES, nines(u))
 
 const whyUnbounded = (tie: string): string => `${tie}; formulas cannot bound that, so use \`nines run\``
 

@@ -52,6 +52,7 @@ export {
   findGaps,
   notesOnGaps,
   openByGaps,
+  solvedTargets,
   triedScenarios,
   whyOpenByFormula,
 } from './gaps/gaps.js'
@@ -76,7 +77,7 @@ export { whyLagIsNeeded } from './replication/unstated-lag.js'
 export { outagePrices, runningCost } from './running-cost.js'
 export { notesOnShards, shardsDownBounds } from './shards-down.js'
 export { notesOnShocks } from './shocks/notes.js'
-export { type SolvedTarget, solvedTargets } from './solved-targets.js'
+export type { SolvedTarget } from './solved-targets.js'
 export { type CutSetsAsked, cutSetsOf } from './structure/cut-sets.js'
 export type { ModelImportance } from './structure/importance.js'
 export { componentImportances, groupImportances } from './structure/importance.js'

@@ -4,8 +4,9 @@ import { byCorrelation } from '../../base/statistics/index.js'
 import { decide, type MetricBounds, type RangeShare, rangeShareOf, type Verdict } from '../../results/index.js'
 import type { Expectation, Measure, Scenario } from '../../scenario/index.js'
 import { metricNamed, type Original, RangeDraws, workOfReading } from '../../scenario/variants/index.js'
+import { solvedTargets } from './gaps/gaps.js'
 import type { Model } from './model.js'
-import { type SolvedTarget, solvedTargets } from './solved-targets.js'
+import type { SolvedTarget } from './solved-targets.js'
 
 /** What any command costs before its first trial or formula, in events of a simulation. */
 export const WORK_OF_START = 150_000

@@ -9,11 +9,10 @@ import {
   unplannedTargets,
 } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
-import { shareOfTimeFor } from './expectations.js'
 import { outlastingService } from './failover/short-store-outages.js'
-import { boundsWithGaps } from './gaps/gaps.js'
 import { Model } from './model.js'
 import { presetDoubt } from './preset-limits.js'
+import { shareOfTimeFor } from './share-of-time.js'
 import { UnplannedModel } from './unplanned.js'
 
 /** The long-run figure of a target, in its unit. */
@@ -21,10 +20,11 @@ export interface SolvedTarget extends MetricBounds {
   readonly value: number
 }
 
-/** For each target its figure with bounds, as `solve` judges it; null where formulas have none. */
-export function solvedTargets(
+/** @param boundsWithGaps is a parameter, because the search for gaps solves targets too */
+export function solveTargets(
   scenario: Scenario,
   targets: readonly Measure[],
+  boundsWithGaps: (scenario: Scenario, measure: Measure, bounds: MetricBounds) => MetricBounds,
   limits?: Model['limits'],
 ): (SolvedTarget | null)[] {
   const none = targets.map(() => null)

@@ -144,7 +144,8 @@ describe('an option that writes a file', () => {
 
   it('replaces a printed scenario only while it is unchanged', async () => {
     const { out } = await folder(given).nines('print a.yaml')
-    const withoutChecksum = out.replace(/.*\n$/, '')
+    // Version 2.0.0 wrote neither the list of defaults nor the checksum.
+    const withoutChecksum = out.replace(/(?<=\n)(#.*\n)+$/, '')
     const codeOver = async (text: string) => (await folder({ ...given, text }).nines('print a.yaml -o text')).code
     expect(await Promise.all([out, withoutChecksum].map(codeOver))).toEqual([0, 0])
     const edited = [

@@ -210,7 +210,7 @@ describe('a managed service in manifests', () => {
     const { said, text, err } = await imported({ 'compose.yaml': compose })
     expect(said.services.web['depends-on']).toEqual({ rds: 'hard' })
     expect(said.services.jobs['depends-on']).toEqual({ rds: 'hard', 'azure-redis': 'hard' })
-    expect(text).toMatch(/docs\/model\/providers\.md.*\n +[\w-]+-availability: 99.95% # FILL IN/)
+    expect(text).toMatch(/docs\/model\/providers\.md.*\n +[\w-]+-availability: \{ placeholder: 99.95% \} # FILL IN/)
     expect(text + err).not.toContain('hunter')
   })
 

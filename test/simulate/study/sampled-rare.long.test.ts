@@ -190,7 +190,7 @@ it('no trials are named where the sample keeps a target open', async () => {
   expect(await firstTarget(text)).toMatchObject({
     verdict: 'unknown',
     moreTrials: null,
-    why: expect.stringContaining('raise `requests`'),
+    why: expect.stringContaining('requests: 80000'),
   })
 })
 

@@ -17,7 +17,7 @@ horizon: ${horizon}
 nodes: { web: {}, data: {} }
 services:
   db: { on: data, concurrency: 50 }
-  shop: { on: web, concurrency: 200, calls: [{ to: db, share: 20%, timeout: 100ms }] }
+  shop: { on: web, concurrency: 200, calls: [{ to: db, share: 20%, service: { constant: 1ms }, timeout: 100ms }] }
 workload: { users: { to: shop, arrivals: ${arrivals}, service: 20ms, timeout: 200ms } }
 faults: [${faults}]
 ${traffic}`

@@ -199,7 +199,10 @@ expect: [${promises}]`
     const promises = 'availability(db) >= 99.88%, availability(db) >= 99.7%'
     const result = await study(patched(horizon, when, promises), { trials: 200 })
     expect(verdicts(result)).toEqual(['unknown', 'pass'])
-    expect(result.expectations[0]).toMatchObject({ why: 'the horizon cuts off patching', moreTrials: null })
+    expect(result.expectations[0]).toMatchObject({
+      why: expect.stringMatching(/^the horizon cuts off patching; write `horizon: /),
+      moreTrials: null,
+    })
     // An hour in 30 days and an hour.
     expect(result.expectations[0].observed!.high * 721).toBeGreaterThan(0.99)
     expect(said(result, 'R415')).toContain('patching')

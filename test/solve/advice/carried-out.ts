@@ -189,6 +189,8 @@ function shortenFailover({ nodes, services, network }: File, service: string, sh
   const settings = standby ?? (Object.values(protocol)[0] as Body)
   const kept = ['hand-over', ...(replication === undefined ? [] : ['resync'])]
   for (const [key, value] of Object.entries(settings)) if (!kept.includes(key)) settings[key] = scaled(value, share)
+  // A printed file has the default latency only in a comment.
+  network.default.latency ??= '500us'
   for (const link of Object.values(network)) link.latency = scaled(link.latency, share)
   for (const node of Object.values(nodes)) (node.disk as Body).sync = scaled((node.disk as Body).sync, share)
 }

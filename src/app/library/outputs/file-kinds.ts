@@ -16,7 +16,7 @@ export const HEAD_BYTES = 2 ** 25
 const KINDS = {
   'saved advice': (text: string) => text.startsWith(ADVICE_MARK),
   'a printed scenario': isPrintedScenario,
-  'a counterexample': /^\w.*\nschedule:\n {2}version: \d+\n {2}service: /s,
+  'a counterexample': /^\w.*\nschedule:\s+(?:\{ )?version: \d+,?\s+service: /s,
   'a baseline': (text: string) => formatIn(text) === 'baseline',
   'a part': (text: string) => formatIn(text) === 'part',
   'a result in JSON': (text: string) => ![null, 'resume'].includes(formatIn(text)) || text === '[]\n',

@@ -1,24 +1,14 @@
 /** All trials share one sample of requests. Where its error keeps a target open, no number of trials can be promised. */
 
-import { type Expectation, linesToWrite, needsCounting, type Scenario } from '../../../scenario/index.js'
+import { type Expectation, linesToWrite, needsCounting } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
+import { largerSample } from './larger-sample.js'
 import { isDecidedIn } from './trials-to-settle.js'
 
 /** The metrics that can be measured with the error of the sample alone. */
 const OF_SAMPLE = ['request-availability', 'latency']
-
-/** Half of the error takes four times the requests. */
-export function largerSample(scenario: Scenario): string {
-  const { precision, requests, floor } = scenario.traffic!
-  const [half, lower] = [precision, floor].map(share => `${Number((50 * share).toPrecision(2))}%`)
-  const value = `{ sampled: { precision: ${half}, floor: ${lower}, requests: ${Math.min(MOST_REQUESTS, 4 * requests)} } }`
-  return linesToWrite(scenario, { path: ['traffic'], value })
-}
-
-/** The largest value that `requests` may have. */
-const MOST_REQUESTS = 1e9
 
 /** Why the sample keeps an open target open; null if more trials can decide it. */
 export function whyOpenBySample(study: StudyTrials, target: Expectation): string | null {

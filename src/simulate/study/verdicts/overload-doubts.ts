@@ -10,7 +10,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { findCollapses, simulatedStrata } from '../sampled/index.js'
 import { enoughOutages } from '../unseen/index.js'
-import { largerSample } from './open-by-sample.js'
+import { largerSample } from './larger-sample.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { longerHorizon } from './run-doubt.js'
 

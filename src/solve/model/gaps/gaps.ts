@@ -19,7 +19,8 @@ import {
   WRITTEN_FILE,
   yearCountedBy,
 } from '../../../scenario/index.js'
-import { solvedTargets } from '../solved-targets.js'
+import type { Model } from '../model.js'
+import { type SolvedTarget, solveTargets } from '../solved-targets.js'
 import { askedBy } from '../structure/needed.js'
 import type { CountedRate } from '../structure/own-waits.js'
 import { asNoDowntime, type Gap, sentenceOf, serviceMeasured } from './gap.js'
@@ -137,8 +138,15 @@ function servicesBehind(scenario: Scenario, s: number, measure: Measure): Set<nu
 }
 
 /** The bounds of a metric with all its gaps at their worst. */
-export const boundsWithGaps = (scenario: Scenario, measure: Measure, bounds: MetricBounds): MetricBounds =>
+const boundsWithGaps = (scenario: Scenario, measure: Measure, bounds: MetricBounds): MetricBounds =>
   withGaps(scenario, measure, bounds, findGaps(scenario, measure))
+
+/** For each target its figure with bounds, as `solve` judges it; null where formulas have none. */
+export const solvedTargets = (
+  scenario: Scenario,
+  targets: readonly Measure[],
+  limits?: Model['limits'],
+): (SolvedTarget | null)[] => solveTargets(scenario, targets, boundsWithGaps, limits)
 
 /** Why a target that is met does not pass. */
 interface OpenByGaps {
