@@ -82,7 +82,7 @@ const DOUBTS = [
   ['nothing waits for the crew', 'solve', `crews: { office: { hours: Mon 09:00-17:00 } }\n${nodes(1)}\n${service('needs: any', '99.5%')}`],
   ['can outlast its fall-back', 'solve', `${nodes()}\nservices: { s: { on: n, standby: { promotion: 1s }, replication: { writes: 9/s, acks: 2, fall-back: 1s, lag: 5s } } }\nexpect: [lost-writes(s) <= 9000]`],
   ['without a `fall-back`', 'solve', `${nodes(3)}\nservices: { s: { on: n, standby: { promotion: 1s }, replication: { writes: 9/s, acks: 2, min-acks: 1, lag: 1ms } } }\nexpect: [lost-writes(s) <= 0]`],
-  ['a drain never ends', 'run', `horizon: 30d\nnodes: { k: { count: 2 } }\nkubernetes: { deployments: { p: { on: k, replicas: 1, start: 1m, disruption-budget: { min-available: 1 } } } }\nservices: { s: { on: p } }\noperations: { o: { at: 1d, drain-nodes: { nodes: k } } }\nexpect: [availability(s) >= 99.99%]`],
+  ['a drain never ends', 'run', `horizon: 30d\ntrials: 100\nnodes: { k: { count: 2 } }\nkubernetes: { deployments: { p: { on: k, replicas: 1, start: 1m, disruption-budget: { min-available: 1 } } } }\nservices: { s: { on: p } }\noperations: { o: { at: 1d, drain-nodes: { nodes: k, down: 5d } } }\nexpect: [availability(s) >= 90%]`],
   ['only the cache misses', 'solve', two('cache: { entries: 9 }, calls: [db], depends-on: [{ a: 1% }, b] }, a: { on: n }, b: { on: n', 'needs: any')],
   ['still waited at the end', 'run', `horizon: 10s\nnodes: { n: {} }\nservices: { s: { on: n, concurrency: 1, queue: 9999 } }\n${users('service: 100ms, timeout: 30s')}\nexpect: [request-availability(u) >= 95%]`],
   ['twice as bad', 'solve', `values: { life: { placeholder: 60d } }\n${nodes(1, 'mtbf: $life, mttr: 1h')}\n${service('needs: any', '99.9%')}`],

@@ -37,6 +37,8 @@ export interface Gap {
   readonly tries?: readonly (readonly ScenarioEdit[])[]
   /** The bounds by formula of the file with those edits, in the unit of the metric. */
   readonly worst?: MetricBounds
+  /** The bound for a target that needs only these services. A failover of any other costs it nothing. */
+  readonly boundFor?: (needed: ReadonlySet<number>) => Pick<Gap, 'waits'>
 }
 
 /** Outages that the figures lack, or times that they lack at the end of their outages. */

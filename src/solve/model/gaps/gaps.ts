@@ -66,9 +66,10 @@ export function findGaps(scenario: Scenario, measure: Measure, seen?: SeenInTria
       isAbout(measure.metric, ...gap.families) && (!gap.ofRequests || isOfWorkload(measure)) && shareOfGap(gap) > 0,
   )
   if (all.length === 0) return all
-  const behind = s === null ? new Set() : servicesBehind(scenario, s, measure)
+  const behind = s === null ? new Set<number>() : servicesBehind(scenario, s, measure)
   const found = all
     .filter(({ service }) => service === null || behind.has(service))
+    .map(gap => (gap.boundFor === undefined ? gap : { ...gap, ...gap.boundFor(behind) }))
     .sort((a, b) => shareOfGap(b) - shareOfGap(a))
   if (s === null || !isAbout(measure.metric, 'uptime')) return found
   // Formulas know nothing of what only trials show.

@@ -62,6 +62,12 @@ export function leftOutGaps(scenario: Scenario): Gap[] {
       why,
       remedy: [linesToWrite(scenario, ...lines), otherwise].filter(Boolean).join(' '),
       ...asOutages(scenario, struck, time),
+      boundFor: needed =>
+        asOutages(
+          scenario,
+          struck.filter(s => needed.has(s)),
+          time,
+        ),
     }),
   )
   const calls = callsThatTimeCannotCount(scenario).map(
