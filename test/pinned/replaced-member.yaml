@@ -9,8 +9,9 @@ horizon: 2h
 trials: 60
 
 nodes:
-  a: { count: 5 }
-  b: { count: 5 }
+  # A spare has copied the data as a learner, within `after`, so it can vote at once.
+  a: { count: 5, process: { start: 0s } }
+  b: { count: 5, process: { start: 0s } }
 
 services:
   keeps-member:

@@ -65,19 +65,19 @@ nodes: { n: {} }\nservices: { s: { on: n } }\n${FIVE_NINES}`
   // The budget is 315 s a year. The active one of two nodes fails 12.2 times, a zone 10 times for 10 s each.
   // A node that is back before it is missed needs no promotion, so a run counts a few less.
   it.each([
-    ['solve', pair('stateful: true'), 'a failover of s takes no time, and over 26s could'],
-    ['run', pair('standby: { detector: { timeout: 10s } }'), 's states no `promotion`, and over 18s'],
+    ['solve', pair('stateful: true'), 'a failover of s takes no time; write .*; over 26s could'],
+    ['run', pair('standby: { detector: { timeout: 10s } }'), 's states no `promotion`; write .*; over 18s'],
     [
       'solve -q',
       pair('stateful: true, needs: majority').replace('count: 2, mtbf: 30d', 'count: 3, mtbf: 9d'),
       'any election in s takes no',
     ],
-    ['solve', powered(''), 'n states no `boot`, and over 22s could'],
-    ['run', pods('strategy: recreate, pre-stop: 2s'), 'p states no `start`, and over 4s could'],
+    ['solve', powered(''), 'n states no `boot`; write .*; over 22s could'],
+    ['run', pods('strategy: recreate, pre-stop: 2s'), 'p states no `start`; write .*; over 4s could'],
     ['run --format junit', restarted('').replace('99.999%', '99.9995%'), 'n states no `start`'],
   ])('is named by %s (%#)', async (command, text, line) => {
     const report = await said(command, text)
-    expect(report).toContain(line)
+    expect(report).toMatch(new RegExp(line))
     expect(report).not.toContain('of the budget is left')
   })
 
@@ -99,7 +99,7 @@ nodes: { n: {} }\nservices: { s: { on: n } }\n${FIVE_NINES}`
     const names = [...'abcdefghij']
     const text = `nodes: { ${names.map(id => `n${id}: { count: 2, mtbf: 1y, mttr: 1m }`)} }
 services: { s: { depends-on: [${names}] }, ${names.map(id => `${id}: { on: n${id}, stateful: true }`)} }\n${FIVE_NINES}`
-    expect(await said('solve', text)).toMatch(/a failover of a and 9 more takes no time, and over 32s could/)
+    expect(await said('solve', text)).toMatch(/a failover of a and 9 more takes no time; write .*; over 32s could/)
   })
 })
 
